@@ -14,11 +14,13 @@ public final class HeartbeatMessages {
         fields.room(Long.BYTES + 2 * Integer.BYTES).putLong(heartbeat.log().value()).putInt(heartbeat.id())
                 .putInt(heartbeat.learners());
         fields.putText(heartbeat.trouble());
+        fields.room(Long.BYTES).putLong(heartbeat.timeMillis());
         return fields.take();
     }
 
     public static LearnerHeartbeat read(ByteBuffer message) throws ProtocolException {
         return Fields.read(message, "the heartbeat",
-                in -> new LearnerHeartbeat(new LogId(in.getLong()), in.getInt(), in.getInt(), Fields.text(in)));
+                in -> new LearnerHeartbeat(new LogId(in.getLong()), in.getInt(), in.getInt(), Fields.text(in),
+                        in.hasRemaining() ? in.getLong() : 0));
     }
 }

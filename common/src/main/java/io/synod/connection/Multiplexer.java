@@ -39,6 +39,9 @@ public final class Multiplexer {
 
     /** An application that can do without the connection offers this as a second subprotocol. */
     public static final String OPTIONAL = "synod.optional";
+
+    /** A POST to this path gives the connection the token of that call. */
+    public static final String RENEWAL_PATH = "/peer/token";
     /** The largest message of the WebSocket, in bytes. */
     public static final int MESSAGE_BYTES_MAX = 64 << 10;
 

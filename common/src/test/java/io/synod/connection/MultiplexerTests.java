@@ -29,7 +29,7 @@ class MultiplexerTests {
     private final Multiplexer.End end = new Multiplexer.End() {
         @Override
         public ByteBuffer heartbeat() {
-            return HeartbeatMessages.write(new LearnerHeartbeat(new LogId(1), 0, 1, ""));
+            return HeartbeatMessages.write(new LearnerHeartbeat(new LogId(1), 0, 1, "", 0));
         }
 
         @Override

@@ -21,11 +21,13 @@ public final class ConnectOptions {
 
     /**
      * Returns these options with a supplier of tokens, for tokens that expire or are replaced. The connection string
-     * must then have no token. When a token ends, the library connects again with the supplier's next token, and all
-     * appends, readers and copies go on.
+     * must then have no token. The library gives the connection the supplier's next token before a JWT expires, and
+     * connects again if a token ends all the same. Appends, readers and copies go on, also after an outage of the
+     * provider.
      *
-     * @param supplier gives a token without the word {@code Bearer}. It is asked before each attempt to connect, on a
-     *     thread of the library, and may block. After an exception it is asked again within a second
+     * @param supplier gives a token without the word {@code Bearer}. It is asked at the start, after two thirds of a
+     *     JWT's time, once a minute for other tokens, and after a refusal. It runs on a thread of the library, and may
+     *     block. While there is no valid token, it is asked about every 5 seconds
      */
     public ConnectOptions withTokens(Supplier<String> supplier) {
         return new ConnectOptions(Objects.requireNonNull(supplier, "the supplier of tokens is null"), deadline);

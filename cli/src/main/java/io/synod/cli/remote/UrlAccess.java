@@ -38,7 +38,7 @@ final class UrlAccess implements ClusterAccess {
     /**
      * Connects. Unlike an application, a command does not wait for hosts that are down at its start.
      *
-     * @param tokenFile is read for each attempt to connect; null for the token of the URL
+     * @param tokenFile is read whenever the connection needs a token; null for the token of the URL
      * @param deadline how long a value or a call is tried
      */
     static UrlAccess open(ConnectionString url, @Nullable Path tokenFile, Duration deadline)

@@ -51,7 +51,8 @@ final class ConnectionWebSocketHandler extends AbstractWebSocketHandler implemen
         ApplicationConnection connection =
                 connections.start(handshake, new SpringSubscriberSocket(socket, session.getBasicRemote()));
         socket.getAttributes().put(CONNECTION, connection);
-        socket.getAttributes().put(TOKEN, SocketTokens.watch(socket, connection::endWithToken, connection::interrupt));
+        socket.getAttributes().put(TOKEN,
+                SocketTokens.watch(socket, connection.caller(), connection::endWithToken, connection::interrupt));
     }
 
     private static void tell(WebSocketSession socket, Consumer<ApplicationConnection> news) {

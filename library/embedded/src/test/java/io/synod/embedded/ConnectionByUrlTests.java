@@ -27,11 +27,13 @@ import io.synod.cluster.key.HttpToken;
 import io.synod.lock.Lease;
 import io.synod.lock.Locks;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +45,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -248,6 +251,52 @@ class ConnectionByUrlTests {
             balancer.breakAll();
 
             assertThat(synod.log(Codec.TEXT).append("after")).succeedsWithin(SOON);
+        }
+    }
+
+    /** A member takes no JWT, but a listed token of that form makes the library act as for one. */
+    private static String expiringIn(long seconds) {
+        String claims = "{\"exp\":" + (System.currentTimeMillis() / 1_000 + seconds) + "}";
+        return token("e30." + Base64.getUrlEncoder().encodeToString(claims.getBytes(StandardCharsets.UTF_8)) + ".");
+    }
+
+    private static String entryOf(String name, HttpRole role, String token) {
+        return new HttpToken(name, role, HttpToken.hashOf(token), Grant.ALL).entry();
+    }
+
+    @Test
+    @Tag("slow")
+    void anExpiredTokenIsAnOutageAndTheNextTokensAreTakenWithinTheConnection() throws Exception {
+        List<String> tokens = List.of(expiringIn(-3), expiringIn(-2), expiringIn(3_600));
+        AtomicInteger present = new AtomicInteger();
+        AtomicInteger asked = new AtomicInteger();
+        ConnectOptions options = ConnectOptions.DEFAULT.withTokens(() -> {
+            asked.incrementAndGet();
+            return tokens.get(present.get());
+        });
+        String brief = entry("brief", HttpRole.SUBMITTER);
+        String second = entryOf("second", HttpRole.SUBMITTER, tokens.get(1));
+        try (Synod synod = Synod.connect("synod://" + balancer.address(), options);
+                LogReader<String> reader = synod.log(Codec.TEXT).stream("g").followAll()) {
+            Log<String> log = synod.log(Codec.TEXT);
+            assertThat(reader.poll(Duration.ofSeconds(5))).as("neither a value nor a denial").isNull();
+            writeTokens(brief, entryOf("first", HttpRole.SUBMITTER, tokens.getFirst()), second);
+            log.append(Append.of("0").to("g")).join();
+            assertThat(reader.poll(SOON)).isNotNull();
+            var connections = balancer.connections();
+
+            present.set(1);
+            asked.set(0);
+            await().atMost(SOON).until(() -> asked.get() >= 3);
+            writeTokens(brief, second, entryOf("third", HttpRole.READER, tokens.get(2)));
+            await().atMost(SOON).until(() -> asked.get() >= 6);
+            log.append(Append.of("1").to("g")).join();
+            assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo("1");
+            assertThat(balancer.connections()).isEqualTo(connections);
+
+            present.set(2);
+            await().atMost(SOON).until(() -> balancer.connections() > connections);
+            assertThatThrownBy(log.append("2")::join).hasMessageContaining("role submitter");
         }
     }
 

@@ -8,9 +8,9 @@ package io.synod.spring;
 public interface SynodTokenSupplier {
 
     /**
-     * Returns a token without the word {@code Bearer}. A thread of the library calls this method before each attempt to
-     * connect, and the method may block. After an exception it is called again within a second. The exception is
-     * logged and reported, so its message must have no secret.
+     * Returns a token without the word {@code Bearer}. A thread of the library calls this method when it needs the
+     * next token, and the method may block. After an exception it is called again later. The exception is logged and
+     * reported, so its message must have no secret.
      */
     String token();
 }

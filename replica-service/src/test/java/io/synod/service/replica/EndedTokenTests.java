@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.connection.Channel;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.service.replica.GuardedReplica.Frames;
 import java.io.IOException;
@@ -12,15 +13,20 @@ import java.io.InputStream;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Withdraws and changes tokens while their connections are open, at both servers. */
 @Timeout(60)
@@ -29,6 +35,7 @@ class EndedTokenTests {
     /** This leaves room for a busy machine, and is still shorter than the time to any heartbeat. */
     private static final Duration SOON = Duration.ofSeconds(6);
     private static final int LARGE_VALUES = 40;
+    private static final Map<String, String> LINES = Map.of("Accept", "application/x-ndjson");
 
     @TempDir
     private static Path directory;
@@ -83,6 +90,42 @@ class EndedTokenTests {
         assertThat(GuardedReplica.finish(page.join()).status()).isEqualTo(401);
         assertThat(kept.received.take()).contains("late");
         keptSocket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aRenewedConnectionKeepsItsReadersAndEndsWithItsNewToken(int server) throws Exception {
+        int port = replica.ports().get(server);
+        String stream = "own-" + server;
+        replica.put("first reader read:stream:own");
+        replica.put("narrow reader read:stream:own-x");
+        replica.put("next reader read:stream:own");
+        await().atMost(SOON).pollInterval(Duration.ofMillis(300))
+                .until(() -> replica.send(port, "next", "GET /api/position", "").status() == 200);
+        try (RawConnection renewed = new RawConnection(port, "first");
+                RawConnection refused = new RawConnection(port, "first");
+                RawConnection narrowed = new RawConnection(port, "first")) {
+            List<Channel> readers = List.of(renewed.begin("/peer/subscription?from=1&stream=" + stream, Map.of()),
+                    renewed.begin("/api/values?follow=true&stream=" + stream, LINES));
+            assertThat(List.of(renewed.renew("next"), refused.renew("unknown"), narrowed.renew("narrow")))
+                    .containsExactly(200, 401, 409);
+            await().atMost(SOON).until(narrowed::hasEnded);
+            assertThat(refused.send("GET /api/position", "").status()).isEqualTo(200);
+
+            replica.withdraw("first");
+            await().atMost(SOON).until(refused::hasEnded);
+            assertThat(renewed.send("GET /api/position", "").status()).isEqualTo(200);
+            replica.send(replica.servicePort, OPS, "POST /api/values?stream=" + stream, "later");
+            for (Channel reader : readers) {
+                await().atMost(SOON).until(reader::poll,
+                        next -> next != null && StandardCharsets.ISO_8859_1.decode(next).toString().contains(stream));
+            }
+
+            replica.withdraw("next");
+            await().atMost(SOON).until(renewed::hasEnded);
+        }
+        await().atMost(SOON).until(() -> replica.service.getBean(Subscribers.class).count() == 0);
     }
 
     @Test

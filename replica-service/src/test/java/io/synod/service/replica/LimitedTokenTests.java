@@ -227,6 +227,8 @@ class LimitedTokenTests {
                 door.admitsOnlyOwner("?name=secret", "");
             }
             case "readExtent" -> door.hides("");
+            // A raw connection shows the operator's token in each call.
+            case "renewToken" -> assertThat(door.send(OTHER, "", "").status()).isEqualTo(door.inConnection ? 409 : 400);
             case "subscribe" -> probeSubscription(door);
             case "readValues", "readBinaryPage", "readLocalBinaryPage" -> {
                 for (String type : List.of("*/*", "application/x-ndjson")) {

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ final class RawConnection implements AutoCloseable, Multiplexer.End {
 
     private final Multiplexer channels = new Multiplexer(this);
     private final ClientWebSocket socket;
+    private final Future<Boolean> reading;
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
     RawConnection(int port, String token) throws IOException, InterruptedException {
@@ -47,7 +49,7 @@ final class RawConnection implements AutoCloseable, Multiplexer.End {
             channels.write(message -> socket.sendBinary(message, 0x12345678));
             return true;
         });
-        var _ = threads.submit(() -> {
+        reading = threads.submit(() -> {
             while (channels.isOpen()) {
                 ByteBuffer message = socket.receive(WAIT_NANOS);
                 var _ = socket.pollBytesReceived();
@@ -73,6 +75,24 @@ final class RawConnection implements AutoCloseable, Multiplexer.End {
         ByteBuffer answer = line.contains("/peer/subscription") ? Objects.requireNonNull(channel.take(WAIT_NANOS))
                 : ByteBuffer.wrap(new ChannelInput(channel, head.bodyBytes(), WAIT_NANOS).readAllBytes());
         return new Answer(Integer.parseInt(head.line()), StandardCharsets.ISO_8859_1.decode(answer).toString());
+    }
+
+    /** Shows a token as the connection's next, and returns the status of the answer. */
+    int renew(String token) throws IOException, InterruptedException {
+        String header = "Bearer " + GuardedReplica.secretOf(token);
+        return send("POST " + Multiplexer.RENEWAL_PATH, "", "Authorization", header).status();
+    }
+
+    /** Begins a GET, and returns the channel with its body. */
+    Channel begin(String target, Map<String, String> headers) throws IOException, InterruptedException {
+        Channel channel = channels.open(Channel.Kind.CALL, new CallHead("GET " + target, 0, headers).toMessage());
+        var _ = CallHead.take(channel, WAIT_NANOS);
+        return channel;
+    }
+
+    /** Returns whether the learner has closed the WebSocket. */
+    boolean hasEnded() {
+        return reading.isDone();
     }
 
     /** Sends one value in a new session, and returns the first thing that the learner says about it. */

@@ -116,7 +116,7 @@ final class ConnectionHealth<H> {
                 : failures.values().stream().map(LearnerFault::reason).distinct().collect(Collectors.joining("; "));
     }
 
-    /** Returns whether the token is refused, and there is no hope for another. */
+    /** Returns whether the token is refused, and a supplier has had its time to give another. */
     boolean isDenied(long nowNanos) {
         return refusedNanos != null && hasTriedAll()
                 && failures.values().stream().anyMatch(ConnectionHealth::refusesToken)

@@ -18,11 +18,11 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The lasting connection of an application. Its thread keeps one {@link LearnerSocket} to some learner, and reads that
- * socket. When the socket ends, the thread connects again, with a new token if there is a supplier. Thread-safe.
+ * socket. When the socket ends, the thread connects again. Thread-safe.
  */
 public final class RemoteConnection implements AutoCloseable {
 
@@ -41,7 +41,7 @@ public final class RemoteConnection implements AutoCloseable {
 
     private final ConnectionString url;
     private final ServiceCalls security;
-    private final @Nullable Supplier<String> tokens;
+    private final @Nullable SuppliedTokens tokens;
     private final long deadlineNanos;
     private final WebSocketHandshake.Dialer dialer;
     private final SecureRandom random = new SecureRandom();
@@ -63,13 +63,10 @@ public final class RemoteConnection implements AutoCloseable {
     private volatile long warnedNanos;
     private volatile long askedNanos;
 
-    /** The supplier's last token, unless a host has refused it. Only the connection's thread uses it. */
-    private @Nullable String lastToken;
-
     /**
      * Starts to connect in the background.
      *
-     * @param tokens gives the token for each attempt; null for the token of the URL
+     * @param tokens gives the tokens; null for the token of the URL
      * @param deadline how long a value or a call is tried
      * @throws ConfigurationException if the file of authorities cannot be used
      */
@@ -77,7 +74,7 @@ public final class RemoteConnection implements AutoCloseable {
             WebSocketHandshake.Dialer dialer) {
         this.url = url;
         this.security = url.security();
-        this.tokens = tokens;
+        this.tokens = tokens == null ? null : new SuppliedTokens(tokens, this::warnOfRenewal);
         this.deadlineNanos = deadline.toNanos();
         this.dialer = dialer;
         this.hosts = new ConnectionHealth<>(url.hosts(), tokens != null);
@@ -90,12 +87,18 @@ public final class RemoteConnection implements AutoCloseable {
         }
     }
 
+    private void tellTokens(Consumer<SuppliedTokens> news) {
+        if (tokens != null) {
+            news.accept(tokens);
+        }
+    }
+
     private void run() {
         try {
             while (!closed) {
                 LearnerFault why = attempt().fault();
+                tellTokens(supplied -> supplied.onFailed(why));
                 long pauseNanos = ask(choice -> choice.onFailed(why, System.nanoTime()));
-                lastToken = ConnectionHealth.refusesToken(why) ? null : lastToken;
                 tell();
                 if (ask(ConnectionHealth::hasTriedAll)) {
                     warnIfDue(obstacle());
@@ -106,6 +109,8 @@ public final class RemoteConnection implements AutoCloseable {
         } catch (InterruptedException e) {
             closed = true;
             tell();
+        } finally {
+            tellTokens(SuppliedTokens::close);
         }
     }
 
@@ -132,27 +137,23 @@ public final class RemoteConnection implements AutoCloseable {
         }
     }
 
-    private @Nullable String authorization() throws LearnerException {
+    private @Nullable String authorization() throws LearnerException, InterruptedException {
         if (tokens == null) {
             return url.token() == null ? null : "Bearer " + url.token();
         }
         askedNanos = System.nanoTime();
         awaitsToken = true;
         try {
-            String token = Objects.requireNonNullElse(tokens.get(), "").strip();
-            if (!ConnectionString.isToken(token)) {
-                throw new IllegalArgumentException("a token is printable ASCII without blanks, and without 'Bearer '");
-            }
-            lastToken = token;
-        } catch (Exception e) {
-            // Kotlin throws checked exceptions too. A provider that is down does not end the token that it has given.
-            if (lastToken == null) {
-                throw LearnerException.broken("the supplier of tokens has failed: " + e);
-            }
+            return tokens.authorization();
         } finally {
             awaitsToken = false;
         }
-        return "Bearer " + lastToken;
+    }
+
+    private void warnOfRenewal(String why) {
+        if (!closed) {
+            LOG.log(System.Logger.Level.WARNING, "Goes on with its present token, since " + why);
+        }
     }
 
     private void onHeartbeat(LearnerSocket from) {
@@ -161,6 +162,7 @@ public final class RemoteConnection implements AutoCloseable {
         boolean leaves = ask(choice -> {
             if (isFirst) {
                 choice.onConnected(System.nanoTime());
+                tellTokens(SuppliedTokens::onConnected);
             }
             return choice.leaves(learner, System.nanoTime());
         });
@@ -180,6 +182,7 @@ public final class RemoteConnection implements AutoCloseable {
                 LOG.log(System.Logger.Level.INFO, "Connected to " + url + " again");
             }
         }
+        tellTokens(supplied -> supplied.onHeartbeat(from));
     }
 
     private void tell() {
@@ -251,7 +254,7 @@ public final class RemoteConnection implements AutoCloseable {
             if (ask(ConnectionHealth::wasConnected)) {
                 return;
             }
-            if (isDenied()) {
+            if (isRefused()) {
                 throw new Failure.Denied(ask(ConnectionHealth::obstacle));
             }
             if (isOver) {
@@ -261,7 +264,12 @@ public final class RemoteConnection implements AutoCloseable {
         }
     }
 
+    /** Returns whether callers should give up. They wait out an outage of the provider as one of the cluster. */
     boolean isDenied() {
+        return isRefused() && (tokens == null || !tokens.isOutage());
+    }
+
+    private boolean isRefused() {
         return ask(choice -> choice.isDenied(System.nanoTime()));
     }
 

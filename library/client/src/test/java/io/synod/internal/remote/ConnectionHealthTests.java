@@ -20,7 +20,7 @@ class ConnectionHealthTests {
     private static final LearnerFault WRONG_TOKEN = new LearnerException(401, "wrong token").fault();
 
     private static LearnerHeartbeat learner(int id, String trouble) {
-        return new LearnerHeartbeat(new LogId(1), id, 3, trouble);
+        return new LearnerHeartbeat(new LogId(1), id, 3, trouble, 0);
     }
 
     private static ConnectionHealth<PeerAddress> refusedThrice(boolean hasSupplier) {

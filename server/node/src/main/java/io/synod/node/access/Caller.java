@@ -32,6 +32,16 @@ public record Caller(String name, HttpRole role, Grant grant, BooleanSupplier va
         return validity.getAsBoolean();
     }
 
+    /** Returns this caller with another answer to {@link #isValid}. */
+    public Caller validWhile(BooleanSupplier condition) {
+        return new Caller(name, role, grant, condition);
+    }
+
+    /** Returns whether both callers may do the same, whatever their names. */
+    public boolean hasRightsOf(Caller other) {
+        return equals(new Caller(name, other.role, other.grant, validity));
+    }
+
     @Override
     public String getName() {
         return name;

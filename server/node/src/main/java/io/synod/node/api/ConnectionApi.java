@@ -9,8 +9,10 @@ import static io.synod.protocol.RoleType.LEARNER;
 
 import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
+import io.synod.cluster.key.HttpRole;
 import io.synod.connection.Multiplexer;
 import io.synod.node.connection.ChannelSubscription;
+import io.synod.node.connection.ConnectionToken;
 import io.synod.node.http.Call;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
@@ -39,6 +41,10 @@ public final class ConnectionApi {
                     .limitedBy(request -> request.rights().requireRead(request.query()))
                     .handledBy(served -> request -> ChannelSubscription.start(request, served.subscribers(),
                             served.learner().log())),
+            new Call("POST", Multiplexer.RENEWAL_PATH, "renewToken", "Give a connection the token of this call")
+                    .at(LEARNER).unpublished().takes(HttpRole.READER).revealsNoNames().unaudited()
+                    .answer(200, "The connection has the new token")
+                    .handledBy(served -> ConnectionToken::renew),
             call("/peer/extent", "readExtent",
                     "The log's id, its first and last instance here, and the limit on values")
                     .revealsNoNames()

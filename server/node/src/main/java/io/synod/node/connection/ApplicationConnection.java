@@ -35,6 +35,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
 
     private final Connections all;
     private final Connections.Handshake handshake;
+    private final ConnectionToken token;
     private final SubscriberSocket socket;
     private final CallQueue calls;
     private final Multiplexer channels = new Multiplexer(this);
@@ -48,8 +49,14 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     ApplicationConnection(Connections all, Connections.Handshake handshake, SubscriberSocket socket) {
         this.all = all;
         this.handshake = handshake;
+        this.token = new ConnectionToken(handshake);
         this.socket = socket;
         this.calls = new CallQueue(all.threads(), all::askReadIndex, this::answer, this::fail);
+    }
+
+    /** Returns the caller to watch, who stays valid through renewals; null where no tokens are in force. */
+    public @Nullable Caller caller() {
+        return token.caller();
     }
 
     /** Takes a binary message of the WebSocket. One thread at a time calls this method, which does not wait. */
@@ -155,7 +162,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
         if (!sessions.tryAcquire()) {
             return false;
         }
-        all.sessionOf(channel, handshake.caller()).start(why -> {
+        all.sessionOf(channel, caller()).start(why -> {
             sessions.release();
             close(channel, why);
         });
@@ -166,9 +173,8 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private void answer(CallQueue.ReadyCall call) {
         Channel channel = call.channel();
         try {
-            ChannelExchange exchange = ChannelExchange.read(channels, call, handshake);
-            Caller caller = handshake.caller();
-            if (caller != null && !caller.isValid()) {
+            ChannelExchange exchange = ChannelExchange.read(channels, call, handshake, token);
+            if (!token.isValid()) {
                 // The guard would count each call until the token's watch has noticed as a wrong try.
                 all.calls().refuse(exchange, TokenWatch.problem());
             } else if (!exchange.isCarried()) {

@@ -7,6 +7,7 @@ import io.synod.connection.ChannelInput;
 import io.synod.connection.ChannelOutput;
 import io.synod.connection.Multiplexer;
 import io.synod.learner.output.ReadIndex;
+import io.synod.node.access.Caller;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
@@ -34,6 +35,7 @@ public final class ChannelExchange implements Exchange {
     private final Multiplexer connection;
     private final Channel channel;
     private final Connections.Handshake handshake;
+    private final ConnectionToken token;
     private final CallHead head;
     private final String method;
     private final String target;
@@ -47,7 +49,8 @@ public final class ChannelExchange implements Exchange {
     private boolean isHandedOver;
 
     private ChannelExchange(Multiplexer connection, Channel channel, Connections.Handshake handshake, CallHead head,
-            @Nullable ReadIndex readIndex) {
+            @Nullable ReadIndex readIndex, ConnectionToken token) {
+        this.token = token;
         this.connection = connection;
         this.readIndex = readIndex;
         this.channel = channel;
@@ -60,16 +63,31 @@ public final class ChannelExchange implements Exchange {
     }
 
     /** Waits for the head of a request. */
-    static ChannelExchange read(Multiplexer connection, CallQueue.ReadyCall call, Connections.Handshake handshake)
-            throws IOException, InterruptedException {
+    static ChannelExchange read(Multiplexer connection, CallQueue.ReadyCall call, Connections.Handshake handshake,
+            ConnectionToken token) throws IOException, InterruptedException {
         CallHead head = call.head() == null ? CallHead.take(call.channel(), SILENCE_NANOS_MAX) : call.head();
         if (!LINE.matcher(head.line()).matches() || head.bodyBytes() < 0) {
             throw new ProtocolException("a request needs a method, a path and the length of its body");
         }
         // A call has the rights of its connection, and cannot become a WebSocket itself.
         head.headers().remove("Upgrade");
-        head.headers().compute("Authorization", (name, own) -> handshake.authorization());
-        return new ChannelExchange(connection, call.channel(), handshake, head, call.readIndex());
+        if (!isRenewal(head.path())) {
+            head.headers().compute("Authorization", (name, own) -> token.authorization());
+        }
+        return new ChannelExchange(connection, call.channel(), handshake, head, call.readIndex(), token);
+    }
+
+    private static boolean isRenewal(String requested) {
+        return requested.equals(Multiplexer.RENEWAL_PATH);
+    }
+
+    ConnectionToken token() {
+        return token;
+    }
+
+    @Override
+    public Caller adopt(Caller identified) {
+        return isRenewal(path) ? identified : identified.validWhile(token::isValid);
     }
 
     @Override

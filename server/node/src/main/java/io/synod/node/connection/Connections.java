@@ -39,7 +39,7 @@ public final class Connections implements AutoCloseable {
     private static final long RELAYED_BYTES_MAX = BufferSizes.ofThisHeap().of(32L << 20);
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** What the handshake of a connection has shown. Each call within the connection counts as showing it again. */
+    /** What the handshake of a connection has shown. {@link ConnectionToken} has the present token. */
     public record Handshake(@Nullable Caller caller, @Nullable String authorization, String source, String host) {
 
         /** The header has the token. */
@@ -146,7 +146,8 @@ public final class Connections implements AutoCloseable {
     LearnerHeartbeat heartbeat() {
         DeliveredLog log = node.learner().log();
         return new LearnerHeartbeat(log.hasFormerName() ? LogId.UNKNOWN : log.logId(), node.core().description().id(),
-                node.core().node().memberships().newest().layout().learnerIds().count(), trouble(log));
+                node.core().node().memberships().newest().layout().learnerIds().count(), trouble(log),
+                System.currentTimeMillis());
     }
 
     private String trouble(DeliveredLog log) {

@@ -1,6 +1,7 @@
 package io.synod.node.http;
 
 import io.synod.learner.output.ReadIndex;
+import io.synod.node.access.Caller;
 import io.synod.node.learner.peer.PeerExchange;
 import io.synod.node.problem.ProblemException;
 import java.io.IOException;
@@ -104,6 +105,11 @@ public interface Exchange extends PeerExchange {
 
     /** Shortens the time for which a write waits. The guard asks for this if it admits a caller without a token. */
     default void distrust() {}
+
+    /** Returns the caller as handlers see it. A call within a connection outlasts a token that is renewed. */
+    default Caller adopt(Caller identified) {
+        return identified;
+    }
 
     /** Returns a read index that was asked for after the request had come, and is reached; null if there is none. */
     default @Nullable ReadIndex readIndex() {

@@ -120,7 +120,7 @@ public final class Request {
     }
 
     void madeBy(@Nullable Caller known) {
-        caller = known;
+        caller = known == null ? null : exchange.adopt(known);
     }
 
     /** Says in the audit log what is asked for, such as {@code instance=100}. */

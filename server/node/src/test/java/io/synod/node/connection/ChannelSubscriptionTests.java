@@ -76,8 +76,9 @@ class ChannelSubscriptionTests {
         }
 
         int subscribe() throws Exception {
+            Connections.Handshake handshake = new Connections.Handshake(null, null, "127.0.0.1", "localhost");
             ChannelExchange exchange = ChannelExchange.read(channels, new CallQueue.ReadyCall(open(), null, null),
-                    new Connections.Handshake(null, null, "127.0.0.1", "localhost"));
+                    handshake, new ConnectionToken(handshake));
             server.serve(exchange);
             return exchange.status();
         }

@@ -36,7 +36,13 @@ public final class SocketTokens {
      * @param afterAbort must then interrupt the thread that sends, which Tomcat leaves waiting on the closed socket
      */
     public static TokenWatch watch(WebSocketSession socket, Runnable end, Runnable afterAbort) {
-        return TokenWatch.start(callerOf(socket), end,
+        return watch(socket, callerOf(socket), end, afterAbort);
+    }
+
+    /** Watches the caller of a WebSocket whose token can be renewed. */
+    public static TokenWatch watch(WebSocketSession socket, @Nullable Caller caller, Runnable end,
+            Runnable afterAbort) {
+        return TokenWatch.start(caller, end,
                 () -> Thread.ofVirtual().name("closing-" + socket.getId()).start(() -> {
                     close(socket);
                     afterAbort.run();

@@ -90,7 +90,7 @@ final class ServerWebSocket implements SubscriberSocket {
         Connections.Handshake handshake = connections.admit(request);
         ServerWebSocket socket = upgrade(request, Multiplexer.PROTOCOL);
         ApplicationConnection application = connections.start(handshake, socket);
-        TokenWatch token = TokenWatch.start(request.caller(), application::endWithToken, socket.connection::abort);
+        TokenWatch token = TokenWatch.start(application.caller(), application::endWithToken, socket.connection::abort);
         try (token) {
             socket.listen(() -> {}, application::receive, application::end);
             application.awaitEnd(connections.silenceNanosMax());
