@@ -76,7 +76,8 @@ public class SubmissionConfiguration {
     SubmitHandlers submitHandlers(Submissions submissions, OldKeys oldKeys, ClientSettings settings, ByteBudget budget,
             JsonMapper mapper) {
         Duration wait = Duration.ofNanos(settings.deadlineNanos()).plus(OUTCOME_MARGIN);
-        return new SubmitHandlers(submissions::submitInBatch, submissions, oldKeys, settings.valueBytesMax(), budget, wait,
+        return new SubmitHandlers(submissions::submitInBatch, submissions, oldKeys, settings.valueBytesMax(), budget,
+                wait,
                 mapper);
     }
 

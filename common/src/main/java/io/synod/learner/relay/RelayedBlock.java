@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The checked entries of one message of an application. Only the values before the first rejected value or old key go to the
- * leader. Any thread may read a block, and then hands it to the loop.
+ * The checked entries of one message of an application. Only the values before the first rejected value or old key go
+ * to the leader. Any thread may read a block, and then hands it to the loop.
  */
 @Deterministic
 public final class RelayedBlock {
@@ -192,7 +192,7 @@ public final class RelayedBlock {
             rejected.add(new SessionReport.Rejected(number, SessionReport.Cause.DENIED, denied));
         } else if (value.length() > valueBytesMax) {
             rejected.add(new SessionReport.Rejected(number, SessionReport.Cause.TOO_LARGE, ""));
-        } 
+        }
     }
 
     /** Returns the size of the application's message, which counts against the learner's memory. */

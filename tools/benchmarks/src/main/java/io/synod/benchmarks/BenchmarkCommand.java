@@ -56,7 +56,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 StreamsBenchmark.class, ErasureBenchmark.class, ScrubCostBenchmark.class, HealingBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
                 ScrapeCostBenchmark.class,
-        KeyCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
+                KeyCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
                 RecoverBenchmark.class, StoreRecoveryBenchmark.class, StoreReadsBenchmark.class, SealsBenchmark.class,
                 ScaleBenchmark.class, StallsBenchmark.class, IdleBenchmark.class
         })

@@ -297,7 +297,8 @@ class SubmitWebSocketTests {
 
     @Test
     void valuesThatAreSubmittedTogetherFitIntoTheQueue() {
-        Submitters few = new Submitters(new MemoryCluster().submissions(), new OldKeys(List::of), (_, _, _) -> {}, 5, 100);
+        Submitters few =
+                new Submitters(new MemoryCluster().submissions(), new OldKeys(List::of), (_, _, _) -> {}, 5, 100);
         List<Bytes> values = bytes("a", "b", "c", "d", "e", "x".repeat(60), "f");
         assertThat(few.endOfSlice(values, 0, false)).isEqualTo(2);
         assertThat(few.endOfSlice(values, 4, false)).isEqualTo(5);

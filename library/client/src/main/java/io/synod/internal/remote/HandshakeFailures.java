@@ -33,7 +33,8 @@ final class HandshakeFailures {
         String text = end.reason();
         if (end.code() == HttpURLConnection.HTTP_NOT_FOUND) {
             return "it is a client-service, or otherwise no learner or replica of Synod 0.5.0 or later, or the"
-                    + " connection string has the wrong path, or a proxy has no route for the WebSocket " + Multiplexer.PATH;
+                    + " connection string has the wrong path, or a proxy has no route for the WebSocket "
+                    + Multiplexer.PATH;
         }
         if (isOwn) {
             String detail = Objects.requireNonNullElse(ProblemDetails

@@ -231,7 +231,8 @@ final class RowCursor implements Cursor {
     @Override
     public void retry(Position parked, Runnable handler) {
         if (!parked.equals(state.retried())) {
-            change(new State(state.next(), state.epoch(), state.generation(), parked), true, status -> store.handlers.execute(handler));
+            change(new State(state.next(), state.epoch(), state.generation(), parked), true,
+                    status -> store.handlers.execute(handler));
         }
     }
 

@@ -186,8 +186,8 @@ final class LearnerOutputs implements OutputSink {
                     log.warn(
                             "{} idempotency keys were forgotten before their time, since no more than {} are kept"
                                     + " (paxos.limits.keys-max when the log was formed): a value that is "
-                                    + "retried with one of those keys is delivered a second time if it comes over UDP, or"
-                                + " after paxos.learner.keys-kept-for",
+                                    + "retried with one of those keys is delivered a second time if it comes over"
+                                    + " UDP, or after paxos.learner.keys-kept-for",
                             forgotten.count(),
                             forgotten.keysMax());
             case LearnerNotice.ReproposeAsked asked -> onReproposeAsked(asked);

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 public final class BenchCluster {
 
     private static final int STOP_SECONDS_MAX = 60;
-    
 
     private final Testbed testbed;
     private final Path checkout;

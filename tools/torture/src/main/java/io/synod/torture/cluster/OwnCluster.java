@@ -49,7 +49,6 @@ public final class OwnCluster implements AutoCloseable {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
     /** On a busy machine a process may rightly need longer to end than {@code synod stop} allows. */
     private static final Duration STOP_MAX = Duration.ofMinutes(2);
-    
 
     private final DataDirectory data;
     private final Layout layout;

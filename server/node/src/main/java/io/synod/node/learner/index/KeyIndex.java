@@ -174,7 +174,8 @@ public final class KeyIndex implements AutoCloseable {
     private static KeyOriginal original(KeyTable.Place place, LogEntry.KeyedValue entry,
             @Nullable ValueDigests erased) {
         ValueDigests digests =
-                erased != null ? erased : ValueDigests.ofAny(ValueBlocks.valuesIn(entry.value().body()).iterator().next());
+                erased != null ? erased
+                        : ValueDigests.ofAny(ValueBlocks.valuesIn(entry.value().body()).iterator().next());
         return new KeyOriginal(place.instance(), place.index(), digests.essence());
     }
 

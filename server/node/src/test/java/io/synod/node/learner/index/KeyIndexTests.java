@@ -95,7 +95,8 @@ class KeyIndexTests {
             }
         }
         Map<Digest, KeyOriginal> expected = new HashMap<>();
-        sessions.keys().all().forEach(one -> expected.put(one.key, new KeyOriginal(one.instance, one.index, one.value)));
+        sessions.keys().all()
+                .forEach(one -> expected.put(one.key, new KeyOriginal(one.instance, one.index, one.value)));
 
         assertThat(findAll(TINY)).hasSize(250).isEqualTo(expected);
         Files.writeString(directory.resolve(KeyIndex.DIRECTORY).resolve("CURRENT"), "damaged");
