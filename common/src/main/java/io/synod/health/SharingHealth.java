@@ -36,7 +36,8 @@ public final class SharingHealth {
         long limit = pool.number("/limit", 0);
         boolean isRefused = holder.flag("/refused");
         String text = String.format(Locale.ROOT, "%s %s %,d of %,d %s at %s",
-                ServiceReport.quoted(holder.text("/token")), isRefused ? "was refused more than" : "holds", held, limit,
+                ServiceReport.quoted(holder.text("/token")), isRefused ? "has used up its share with" : "holds", held,
+                limit,
                 pool.text("/unit"), service);
         return new Use(text, isRefused, held > limit / NOTED_DIVISOR);
     }

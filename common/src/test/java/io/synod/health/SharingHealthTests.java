@@ -30,6 +30,6 @@ class SharingHealthTests {
     @Test
     void aRefusedTokenIsNamedWithoutItsControlCharacters() {
         assertThat(SharingHealth.refused(holding("jwt:a\nb", 9, true)))
-                .startsWith("'jwt:a?b' was refused more than 9 of 4,096 subscriptions at replica-0.");
+                .startsWith("'jwt:a?b' has used up its share with 9 of 4,096 subscriptions at replica-0.");
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that switch tokens and TLS on or off. An option that is left out keeps the directory's choice. */
-final class ProtectionOptions {
+public final class ProtectionOptions {
 
     @Option(names = "--tokens",
             description = "HTTP calls need a token. The tokens are generated in the data directory, where commands "
@@ -29,7 +29,7 @@ final class ProtectionOptions {
      *
      * @throws CommandFailure if commands would use a file of the user's in place of a newly generated file
      */
-    HttpProtection choose(DataDirectory directory) {
+    public HttpProtection choose(DataDirectory directory) {
         HttpProtection before = directory.protection();
         HttpProtection chosen = applyTo(before);
         if (chosen.tokens() && !before.tokens()) {

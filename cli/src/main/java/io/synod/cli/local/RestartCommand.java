@@ -7,14 +7,20 @@ import io.synod.cli.cluster.LocalCluster;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
 import io.synod.cli.shared.Subcommand;
 import io.synod.cli.startup.StartUp;
+import io.synod.cli.status.LocalServices;
 import io.synod.protocol.RoleType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,6 +32,9 @@ import picocli.CommandLine.Option;
                 + "cluster keeps taking values."
 })
 public final class RestartCommand extends Subcommand {
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
+    private static final int POLL_MILLIS = 200;
 
     @Mixin
     private final DataOption data = new DataOption();
@@ -58,6 +67,7 @@ public final class RestartCommand extends Subcommand {
         for (List<ServiceName> step : steps) {
             StartUp startUp = StartUp.prepare(directory, plan, progress, timeoutSeconds);
             boolean worked = startUp.takesValues();
+            boolean hadKeys = jwtProblems(directory, plan, step).isEmpty();
             LocalCluster.stop(directory, step);
             startUp.startMissing(step);
             List<String> faults = startUp.awaitVotes(step);
@@ -67,9 +77,37 @@ public final class RestartCommand extends Subcommand {
             if (worked) {
                 startUp.awaitLeader();
             }
+            if (hadKeys && !down.containsAll(step)) {
+                awaitProviderKeys(directory, plan, step);
+            }
         }
         printOut("restarted " + String.join(" ", services.stream().map(ServiceName::toString).toList()));
         return ExitStatus.OK.code();
+    }
+
+    /** A service keeps the provider's keys only in memory, so further restarts would lock all JWTs out. */
+    private void awaitProviderKeys(DataDirectory directory, ClusterPlan plan, List<ServiceName> step) {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        for (String why = jwtProblems(directory, plan, step); !why.isEmpty(); why =
+                jwtProblems(directory, plan, step)) {
+            if (System.nanoTime() - endNanos > 0) {
+                throw new CommandFailure(ExitStatus.FAILED,
+                        step.getFirst() + " accepts no JWT, so no further process is restarted: " + why);
+            }
+            Pause.millis(POLL_MILLIS);
+        }
+    }
+
+    private static String jwtProblems(DataDirectory directory, ClusterPlan plan, List<ServiceName> services) {
+        LocalServices http = new LocalServices(directory.calls(), ANSWER_MAX);
+        try {
+            return services.stream().map(service -> http.get(plan.httpPort(service), "/actuator/paxos"))
+                    .filter(Objects::nonNull).map(answer -> answer.body().at("/node/jwtProblem").asString(""))
+                    .collect(Collectors.joining());
+        } catch (CommandFailure _) {
+            // Without a token the services can be restarted, but they do not report their state.
+            return "";
+        }
     }
 
     private static void requireMemoryToSurvive(ClusterPlan plan, Set<ServiceName> services) {

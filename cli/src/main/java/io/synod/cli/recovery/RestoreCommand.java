@@ -8,6 +8,7 @@ import io.synod.cli.cluster.ClusterPlan;
 import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.DataOption;
 import io.synod.cli.cluster.PortOwners;
+import io.synod.cli.local.ProtectionOptions;
 import io.synod.cli.local.UpCommand;
 import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.Roster;
@@ -24,6 +25,7 @@ import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.ServiceState;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.RetentionLimits;
+import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeType;
@@ -76,11 +78,14 @@ public final class RestoreCommand extends Subcommand {
     @Option(names = "--port-offset", paramLabel = "N", description = "a number to add to every port (default: 0)")
     private int portOffset;
 
+    @Mixin
+    private final ProtectionOptions protection = new ProtectionOptions();
+
     @Override
     public Integer call() throws IOException {
         Progress progress = newProgress();
         BackupDirectory directory = new BackupDirectory(backup, new Disk(), progress::line);
-        if (remote.isGiven(spec(), List.of("--data", "--acceptors", "--port-offset"),
+        if (remote.isGiven(spec(), List.of("--data", "--acceptors", "--port-offset", "--tokens", "--tls"),
                 List.of("--token-file", "--yes"))) {
             restoreRemotely(directory, progress);
             return ExitStatus.OK.code();
@@ -120,10 +125,16 @@ public final class RestoreCommand extends Subcommand {
                 warnOfLosses(source, note, continuation, progress);
                 retention = retention(source, progress);
             }
+            target.protect(protection.choose(target), progress::line);
             restoration.place(plan);
             StartUp.prepare(target, plan, retention, progress, START_SECONDS_MAX).startAll();
             restoration.succeed();
             UpCommand.print(target, plan, out());
+            if (target.namedFile(ServiceCalls.TOKEN_FILE, ClusterFile.TOKEN_FILE) == null) {
+                progress.line("A backup has no tokens. If the original had any, set them up before applications connect"
+                        + " (stop, copy its keys/http here, up --tokens), or retries of limited tokens are written"
+                        + " again.");
+            }
             Continuation taken = Objects.requireNonNull(plan.continuation());
             new RestoredErasures(whole, target.calls(), progress::line)
                     .report(Roster.find(ClusterFile.read(target.planFile()), target.calls()), taken.instance(), false);

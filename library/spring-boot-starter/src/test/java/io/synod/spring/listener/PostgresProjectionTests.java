@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.Position;
-import io.synod.spring.container.Projection;
 import io.synod.spring.listener.ListenerStatus.State;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;

@@ -74,6 +74,10 @@ class OldKeysIT {
             assertThat(log.stream("payments", "person", "orders").read().values()).containsExactly("paid", "placed");
             assertThat(String.join("", log.stream("beside").read().values())).isEqualTo("abc".repeat(4));
         }
+        try (ProcessCluster guarded =
+                ProcessCluster.restored(Files.createDirectory(directory.resolve("new")), Path.of(backup), "--tokens")) {
+            assertThat(guarded.submit("replica-0", "posted", "hello").status()).isEqualTo(401);
+        }
     }
 
     /** Writes under the same keys each time, between new values whose order must hold. */

@@ -2,20 +2,29 @@ package io.synod.system.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.Version;
+import io.synod.torture.client.Connection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.Key;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Begins requests with one token at a port of this host, and leaves their connections open. */
 final class LeakedSockets implements AutoCloseable {
 
-    private static final String UPGRADE = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
-            + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\nSec-WebSocket-Protocol: synod.connection.v1\r\n";
+    private static final String UPGRADE = """
+            Connection: Upgrade\r
+            Upgrade: websocket\r
+            Sec-WebSocket-Version: 13\r
+            Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
+            Sec-WebSocket-Protocol: synod.connection.v1\r
+            """;
 
     private final int port;
     private final String token;

@@ -84,7 +84,7 @@ class LeakingTokenIT {
                 leakMemory();
             }
             assertThat(cluster.synod().run("status").requireOk().out()).contains("A token has used up its share.",
-                    "'games' was refused");
+                    "'games' has used up its share");
             assertThat(cluster.log(REPLICA)).contains("the token of games holds").doesNotContain("token of shop",
                     "OutOfMemoryError");
         }

@@ -63,6 +63,7 @@ public final class KeyIndex implements AutoCloseable {
     private long steps;
     private long retryNanos;
     private boolean hasFailedBefore;
+    private boolean isAnnounced;
 
     /**
      * @param data the learner's data directory
@@ -207,13 +208,19 @@ public final class KeyIndex implements AutoCloseable {
         if (now == null) {
             now = open();
             table = now;
+            isAnnounced = false;
         }
         if (!now.log.equals(log.logId()) || now.next() < log.first() || now.hole > 0 && isReadable(now.hole)
                 || now.cutAt > log.first() && !streams.isGrowing()) {
             isUseless = true;
             return true;
         }
-        return now.next() <= log.last() && follow(now);
+        boolean isBehind = now.next() <= log.last() && follow(now);
+        if (!isBehind && !isAnnounced) {
+            isAnnounced = true;
+            logger.info("The index of idempotency keys is ready, up to instance {}", now.next() - 1);
+        }
+        return isBehind;
     }
 
     private boolean isReadable(long instance) {

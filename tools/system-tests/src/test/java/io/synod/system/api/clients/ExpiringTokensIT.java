@@ -99,6 +99,19 @@ class ExpiringTokensIT {
     }
 
     @Test
+    void aRollingRestartEndsAtTheFirstReplicaThatLacksTheKeys() throws Exception {
+        long untouched = cluster.pid("replica-1");
+        provider.setHanging(true);
+        try {
+            assertThat(cluster.synod().run("restart", "--timeout", "15").err()).contains("replica-0 accepts no JWT");
+            assertThat(cluster.pid("replica-1")).isEqualTo(untouched);
+        } finally {
+            provider.setHanging(false);
+        }
+        awaitStatus(provider.token("late", LONG, RIGHTS), 200);
+    }
+
+    @Test
     void clientsGoOnWithoutLossThroughExpiriesAndAWithdrawal() throws Exception {
         Map<Driver, ClientLoad> loads = new ConcurrentHashMap<>();
         supply(LONG);
