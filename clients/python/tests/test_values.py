@@ -1,3 +1,4 @@
+from datetime import UTC, datetime
 from typing import Any
 
 import pytest
@@ -38,3 +39,14 @@ def test_json_warns_once_of_each_conversion(caplog: pytest.LogCaptureFixture, nu
         assert synod.JSON.encode({1: 2}) == b'{"1":2}'
         assert synod.JSON.decode(number) == float(number)
     assert len(caplog.records) == 2
+
+
+def test_only_the_header_of_an_import_replaces_the_time_of_the_log() -> None:
+    time = datetime(2026, 1, 1, tzinfo=UTC)
+
+    def at(text: str, header: str = "synod-time") -> datetime | None:
+        return synod.Entry(1, synod.Position("0123456789abcdef", 1, 0), (), {header: text}, time).occurred_at
+
+    assert at("2022-03-01T10:00:00.123456789Z") == datetime(2022, 3, 1, 10, 0, 0, 123456, UTC)
+    assert at("unknown") is None
+    assert at("2022-03-01") == at("2022-02-30T10:00:00Z") == at("2022-03-01T10:00:00Z", "other") == time

@@ -8,6 +8,7 @@ export type { Command, CommandOptions } from './command.js';
 export type { ConsumeOptions, Consumer, ConsumerOptions } from './consumer.js';
 export type { Result, Step } from './consumer-run.js';
 export type { Start } from './cursor.js';
+export { occurredAt } from './entry.js';
 export type { Entry } from './entry.js';
 export type { AwaitErasureOptions, Erasure, ErasureOptions, NewErasure } from './erasure.js';
 export {

@@ -17,6 +17,19 @@ export interface Entry<T> {
   readonly headers: Readonly<Record<string, string>>;
 }
 
+/**
+ * Returns when an event happened: the original time of an imported value, and otherwise the entry's `time`. It is
+ * undefined if that time is not known. Unlike the log's time, it may go back between entries.
+ */
+export function occurredAt(entry: Pick<Entry<unknown>, 'time' | 'headers'>): Date | undefined {
+  const text = entry.headers['synod-time'] ?? '';
+  if (text === 'unknown') return undefined;
+  // An application may have written any text into this header, and Date takes even "7" or the 30th of February.
+  const day = /^\d{4}-\d\d-(\d\d)T\d\d:\d\d:\d\d(\.\d+)?Z$/.exec(text)?.[1];
+  const original = new Date(text);
+  return original.getUTCDate() === Number(day) ? original : entry.time;
+}
+
 /** A value as a page has it. */
 export interface RawEntry {
   readonly instance: number;

@@ -63,3 +63,12 @@ test('labels, positions and errors pass between two copies of the module', async
   assert.deepEqual([copy.ConflictError, copy.SynodError, copy.AuthError, Own].map((type) => error instanceof type),
     [true, true, false, false]);
 });
+
+test('only the header of an import replaces the time of the log', () => {
+  const time = new Date(1_000);
+  const at = (text: string) => synod.occurredAt({ time, headers: { 'synod-time': text } });
+  assert.equal(at('2022-03-01T10:00:00.123456789Z')?.toISOString(), '2022-03-01T10:00:00.123Z');
+  assert.equal(at('unknown'), undefined);
+  for (const text of ['7', '2022-03-01', '2022-02-30T10:00:00Z']) assert.equal(at(text), time);
+  assert.equal(synod.occurredAt({ time, headers: {} }), time);
+});

@@ -38,6 +38,21 @@ class Entry(Generic[T]):
             raise _undecodable(self.position, self.streams, "it is erased; check entry.erased first")
         return cast(T, self._value)
 
+    @property
+    def occurred_at(self) -> datetime | None:
+        """When the event happened, if that is known: the original time of an imported value, and otherwise `time`.
+
+        Unlike the log's time, it may go back between entries.
+        """
+        original = self.headers.get("synod-time", "")
+        if original == "unknown":
+            return None
+        try:
+            return datetime.fromisoformat(original) if original.endswith("Z") else self.time
+        except ValueError:
+            # An application may have written any text into this header.
+            return self.time
+
 
 @dataclass(frozen=True)
 class History(Generic[T]):

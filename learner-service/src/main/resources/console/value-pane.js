@@ -5,7 +5,7 @@ import { onToken } from './access.js';
 import { read, RETRY_MILLIS } from './history.js';
 import { formatted } from './json.js';
 import { ofObject } from './objects.js';
-import { bytesOf, placeOf, streamLink, visible } from './values.js';
+import { bytesOf, originalTime, placeOf, streamLink, visible } from './values.js';
 
 const $ = (id) => document.getElementById(id);
 /** The position and the log of the open value. */
@@ -70,7 +70,8 @@ function show(value) {
   const form = call ? ' of a replicated object or a set of locks' : ' that are not text, in base64';
   const size = `${bytesOf(value).toLocaleString()} bytes${value.encoding ? form : ''}`;
   tell(`${value.erased ? 'This value was erased, with its headers. ' : ''}Number ${value.number} of session `
-    + `${value.session}${value.erased ? '' : `, ${size}`}${value.time ? `, at ${value.time}` : ''}.`);
+    + `${value.session}${value.erased ? '' : `, ${size}`}${value.time ? `, at ${value.time}` : ''}.`
+    + (originalTime(value) ? ` It was imported, and happened at ${originalTime(value)}.` : ''));
   $('whole-copy').hidden = $('whole-value').hidden = Boolean(value.erased);
   $('whole-streams').replaceChildren(...(value.streams ?? []).map(streamLink));
   const headers = Object.entries(value.headers ?? {});

@@ -51,6 +51,20 @@ export function clock(time) {
   return date.toDateString() === new Date().toDateString() ? date.toLocaleTimeString([], hours) : date.toLocaleString([], hours);
 }
 
+/** The time that an imported value had before: null if it had none, and undefined for any other value. */
+export function originalTime({ headers }) {
+  const text = headers?.['synod-time'] ?? '';
+  if (text === 'unknown') return null;
+  const day = /^\d{4}-\d\d-(\d\d)T\d\d:\d\d:\d\d(\.\d+)?Z$/.exec(text)?.[1];
+  return new Date(text).getUTCDate() === Number(day) ? text : undefined;
+}
+
+/** The log's time stays in view, because a search by time goes by it. */
+function timesOf(value) {
+  const original = originalTime(value);
+  return original === undefined ? [clock(value.time)] : [clock(original), element('div', 'soft', `imported ${clock(value.time)}`)];
+}
+
 function contentOf(value, call) {
   if (value.erased) return [mark('erased')];
   if (call) return [mark('object'), ' ', ...marked(beginning(call))];
@@ -69,7 +83,7 @@ export function row(value) {
   const headers = Object.entries(value.headers ?? {})
     .map(([name, content]) => element('div', '', element('span', 'soft', visible(name), ': '), visible(content)));
   const tr = element('tr', '', element('td', 'place', link(opens, opens.value)),
-    element('td', 'time', clock(value.time)), element('td', 'streams', ...(value.streams ?? []).map(streamLink)),
+    element('td', 'time', ...timesOf(value)), element('td', 'streams', ...(value.streams ?? []).map(streamLink)),
     element('td', 'headers', ...headers), text);
   tr.dataset.place = opens.value;
   return tr;

@@ -1,6 +1,7 @@
 package io.synod;
 
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +15,23 @@ import java.util.Map;
  */
 public record StreamEntry<T>(Position position, Instant time, List<String> streams, Map<String, String> headers,
         T value) {
+
+    /**
+     * Returns when the event happened: the original time of an imported value, and otherwise {@link #time}. It is
+     * {@link Instant#EPOCH} if that time is not known. Unlike the log's time, it may go back between entries.
+     */
+    public Instant occurredAt() {
+        String original = headers.getOrDefault("synod-time", "");
+        if (original.equals("unknown")) {
+            return Instant.EPOCH;
+        }
+        try {
+            return original.endsWith("Z") ? Instant.parse(original) : time;
+        } catch (DateTimeParseException e) {
+            // An application may have written any text into this header.
+            return time;
+        }
+    }
 
     /** Returns whether the value was erased. Only the readers of {@link Log#withErased} return such an entry. */
     public boolean isErased() {
