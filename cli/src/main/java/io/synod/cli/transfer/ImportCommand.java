@@ -71,8 +71,8 @@ public final class ImportCommand extends Subcommand {
             int total = regular == null ? UNKNOWN_TOTAL : check(regular, bytesMax, bar);
             try (InputStream in = source == null ? System.in : new FileInputStream(source.toFile())) {
                 ImportInput input = new ImportInput(in, bytesMax);
-                bar.line(importAll(input, access, known, (activity, values) -> bar.show(wordFor(activity), values,
-                        total > 0 ? (double) values / total : ProgressBar.UNKNOWN)));
+                bar.line(importAll(input, regular, access, known, bar, (activity, values) -> bar.show(wordFor(activity),
+                        values, total > 0 ? (double) values / total : ProgressBar.UNKNOWN)));
                 if (input.erased() > 0) {
                     bar.line("left out as erased: " + ProgressBar.count(input.erased()));
                 }
@@ -119,8 +119,8 @@ public final class ImportCommand extends Subcommand {
     }
 
     /** Returns the summary. */
-    private String importAll(ImportInput input, ClusterAccess access, String known, Importer.Listener listener)
-            throws IOException, InterruptedException {
+    private String importAll(ImportInput input, @Nullable Path regular, ClusterAccess access, String known,
+            ProgressBar bar, Importer.Listener listener) throws IOException, InterruptedException {
         ImportInput.Step first = input.next();
         if (first == null) {
             return "the input has no values";
@@ -128,24 +128,28 @@ public final class ImportCommand extends Subcommand {
         try (StreamClient client = new StreamClient(access)) {
             Importer importer = new Importer(targetOf(client),
                     ImportRecord.of(name == null ? "" : name, first.values()), known, listener);
-            int before = importer.stored();
+            ImportChecks checks = new ImportChecks(access, importer.stored(), name != null, bar);
+            if (regular != null) {
+                try (InputStream again = new FileInputStream(regular.toFile())) {
+                    checks.requireRoomFor(new ImportInput(again, access.valueBytesMax()), bar);
+                }
+            }
             try {
-                addAll(first, input, importer);
+                addAll(first, input, importer, checks);
             } catch (CommandFailure e) {
                 throw new CommandFailure(e.status(), e.getMessage() + "\nthe log has at least "
                         + ProgressBar.count(importer.stored()) + " of this import; the same command goes on after them",
                         e);
             }
-            return "the log has the input's " + ProgressBar.count(input.values())
-                    + (before == 0 ? "" : "; an earlier import had written " + ProgressBar.count(before));
+            return checks.summary(importer.firstInstance());
         }
     }
 
-    private static void addAll(ImportInput.Step first, ImportInput input, Importer importer)
+    private static void addAll(ImportInput.Step first, ImportInput input, Importer importer, ImportChecks checks)
             throws IOException, InterruptedException {
         try {
             for (ImportInput.Step step = first; step != null; step = input.next()) {
-                importer.add(step);
+                importer.add(checks.admit(step));
             }
         } catch (ImportInput.BadLineException e) {
             importer.flush();

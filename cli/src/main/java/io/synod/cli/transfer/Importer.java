@@ -27,7 +27,7 @@ final class Importer {
     private static final long WINDOW_BYTES_MAX = 8L << 20;
     /** How often in a row the same step may fail before the import ends. */
     private static final int FAILURES_MAX = 3;
-    private static final String ANOTHER_NAME = ". To import it in addition, give it another name by --name";
+    private static final String ANOTHER_NAME = ". To import all its values in addition, give it another name by --name";
 
     /** The log that takes the values. */
     interface Target {
@@ -77,6 +77,7 @@ final class Importer {
     private int failures;
     /** What the log is known to have. */
     private ImportProgress stored;
+    private long firstInstance = Long.MAX_VALUE;
 
     /**
      * Asks the log how far the import is.
@@ -101,7 +102,8 @@ final class Importer {
             }
             if (!known.isNowhere() && progressOf(new ImportRecord(known.index())).values() > 0) {
                 throw new CommandFailure(ExitStatus.REFUSED, "the input begins with another value than the earlier"
-                        + " import named '" + name + "', so nothing was written" + ANOTHER_NAME);
+                        + " import named '" + name + "', so nothing was written. A file of another name gets only its"
+                        + " new events imported" + ANOTHER_NAME);
             }
             AppendOutcome outcome = target.submit(AtomicAppend.of(false, List.of(),
                     List.of(new AtomicAppend.Move(consumer, known, record.id())), List.of())).outcome();
@@ -121,6 +123,11 @@ final class Importer {
     /** Returns how many values of the input the log is known to have. */
     int stored() {
         return stored.values();
+    }
+
+    /** Returns the instance of the first step that this run has seen decided; {@link Long#MAX_VALUE} if none. */
+    long firstInstance() {
+        return firstInstance;
     }
 
     /**
@@ -181,10 +188,11 @@ final class Importer {
     private void settleOldest() throws InterruptedException {
         Step step = sent.getFirst().step;
         AppendOutcome outcome = sent.getFirst().submitted.outcome();
-        if (!isDecided(outcome)) {
+        if (!(outcome instanceof AppendOutcome.Submitted(ValueOutcome.Decided decided))) {
             recover(step, outcome);
             return;
         }
+        firstInstance = Math.min(firstInstance, decided.instance());
         sent.removeFirst();
         sentBytes -= step.bytes();
         stored = step.after();

@@ -212,6 +212,7 @@ public final class LogPages {
         return learners.ask(all, call, (learner, why) -> switch (why.kind()) {
             case LOST, GONE, CONFLICT -> new Failure.LogGone(why.reason());
             case UNSUPPORTED -> new Failure(why.reason() + "; its version has no streams, so upgrade the servers");
+            case FORBIDDEN -> new Failure(why.reason(), why);
             default -> new Failure(why.reason());
         }).answer();
     }

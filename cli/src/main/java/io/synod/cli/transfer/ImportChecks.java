@@ -1,0 +1,145 @@
+package io.synod.cli.transfer;
+
+import io.synod.answer.LogSummary;
+import io.synod.answer.RetentionStatus;
+import io.synod.cli.remote.ClusterAccess;
+import io.synod.cli.remote.JsonCalls;
+import io.synod.cli.remote.LogExtent;
+import io.synod.cli.remote.NodeResponse;
+import io.synod.cli.shared.CommandFailure;
+import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.transfer.ImportInput.Step;
+import io.synod.internal.read.learner.Learners;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the cluster what it has and what it keeps, before, during and after one import. One thread uses it. */
+final class ImportChecks {
+
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
+
+    private final List<JsonCalls> answering;
+    private final Learners learners;
+    private final int recorded;
+    private final boolean isSeparate;
+    private final ImportComparison comparison;
+    private final OptionalLong firstBefore;
+    private final @Nullable RetentionRoom room;
+
+    /** Takes the arguments of an {@link ImportComparison}, and warns at once if the retention cannot be checked. */
+    ImportChecks(ClusterAccess access, int recorded, boolean isSeparate, ProgressBar bar) {
+        this.answering = access.answeringLearners();
+        this.learners = access.learners();
+        this.recorded = recorded;
+        this.isSeparate = isSeparate;
+        this.comparison = new ImportComparison(HeldValues.at(learners), recorded, isSeparate);
+        this.firstBefore = firstRetained(answering);
+        this.room = roomAt(answering, reportedBytes(access), bar);
+    }
+
+    private static long reportedBytes(ClusterAccess access) {
+        ClusterAccess.Direct direct = access.direct();
+        long bytes = 0;
+        for (NodeResponse learner : direct == null ? List.<NodeResponse>of() : direct.roster().learners()) {
+            LogSummary log = learner.hasView() ? learner.view().descriptor().log() : null;
+            bytes = Math.max(bytes, log == null ? 0 : Objects.requireNonNullElse(log.retainedBytes(), 0L));
+        }
+        return bytes;
+    }
+
+    private static @Nullable RetentionRoom roomAt(List<JsonCalls> all, long reportedBytes, ProgressBar bar) {
+        String problem = "";
+        for (JsonCalls learner : all) {
+            try {
+                // A connection gets no report, but the shortest age would drop all up to the newest snapshot.
+                JsonCalls.Answer answer = learner.get("/api/retention?age=1s", ANSWER_MAX);
+                if (answer.isOk()) {
+                    RetentionStatus status = answer.as(RetentionStatus.class);
+                    RetentionStatus.Lowering held = status.lowering();
+                    return new RetentionRoom(status, Math.max(reportedBytes, held == null ? 0 : held.bytes()));
+                }
+                problem = answer.problem();
+            } catch (IOException e) {
+                problem = CommandFailure.text(e);
+            }
+        }
+        bar.line("synod: it is not checked whether the log's retention keeps this import: " + problem);
+        return null;
+    }
+
+    /** Returns the first instance that any learner has; empty if none tells. */
+    private static OptionalLong firstRetained(List<JsonCalls> all) {
+        return all.stream().flatMapToLong(learner -> {
+            try {
+                return LongStream.of(LogExtent.at(learner).firstInstance());
+            } catch (CommandFailure _) {
+                return LongStream.empty();
+            }
+        }).min();
+    }
+
+    /** @throws CommandFailure if retention has no room for what a whole input would add */
+    void requireRoomFor(ImportInput input, ProgressBar bar) throws IOException, InterruptedException {
+        if (room == null) {
+            return;
+        }
+        RetentionRoom trial = room.emptied();
+        ImportComparison rehearsal = new ImportComparison(HeldValues.at(learners), recorded, isSeparate);
+        for (Step step = input.next(); step != null && !trial.isUnlimited(); step = input.next()) {
+            Step rest = rehearsal.remainderOf(step);
+            if (step.after().values() > recorded) {
+                trial.add(rest);
+            }
+            bar.show("measuring", input.values(), ProgressBar.UNKNOWN);
+        }
+        String refusal = trial.refusal();
+        if (refusal != null) {
+            throw new CommandFailure(ExitStatus.REFUSED, refusal + "\nnothing was written");
+        }
+    }
+
+    /**
+     * Returns what is to be written of the input's next step.
+     *
+     * @throws ImportInput.BadLineException if retention has no room for it
+     */
+    Step admit(Step step) throws ImportInput.BadLineException, InterruptedException {
+        Step rest = comparison.remainderOf(step);
+        if (room != null && step.after().values() > recorded) {
+            room.add(rest);
+            String refusal = room.refusal();
+            if (refusal != null) {
+                throw new ImportInput.BadLineException("line " + step.line() + ": " + refusal, null);
+            }
+        }
+        return rest;
+    }
+
+    /**
+     * Returns the summary of the finished import.
+     *
+     * @param firstWritten the instance of this run's first append
+     * @throws CommandFailure if retention has dropped values of the input, or may have
+     */
+    String summary(long firstWritten) {
+        OptionalLong first = firstRetained(answering);
+        if (first.orElse(0) > Math.min(firstWritten, comparison.firstInstance())) {
+            throw new CommandFailure(ExitStatus.GONE, "all values were written, but meanwhile retention has dropped"
+                    + " the log before instance " + first.orElse(0) + ". The same command counts what is left of the"
+                    + " input, and 'synod retention' shows the limits");
+        }
+        String summary = comparison.summary();
+        if (first.isEmpty()) {
+            summary += "\nsynod: no learner has said whether retention dropped values during the import";
+        } else if (first.orElse(0) > firstBefore.orElse(Long.MAX_VALUE)) {
+            summary += "\nsynod: during the import, retention has dropped the log before instance " + first.orElse(0);
+        }
+        String limits = room == null ? "" : room.finiteLimits();
+        return limits.isEmpty() ? summary : summary + "\nretention will drop the oldest values beyond " + limits;
+    }
+}
