@@ -123,6 +123,22 @@ class CommandsByUrlIT {
     }
 
     @Test
+    void anImportPassesOverWhatTheLogHasAndCountsWhatWasErased() throws IOException {
+        List<String> rows = Stream.of(1, 2, 3)
+                .map(id -> "{\"time\":\"2024-03-01T10:00:00Z\",\"streams\":[\"dump\"],\"value\":\"" + id + "\"}")
+                .toList();
+        Files.write(folder.resolve("monday.jsonl"), rows.subList(0, 2));
+        Files.write(folder.resolve("tuesday.jsonl"), rows.subList(1, 3));
+        assertThat(run("import monday.jsonl").requireOk().err()).doesNotContain("not checked");
+        assertThat(run("import tuesday.jsonl").requireOk().err()).contains("already in the log: 1 value");
+        assertThat(out("export -s dump").lines()).containsExactlyElementsOf(rows);
+
+        run("erase dump --yes --wait --token-file admin.token").requireOk();
+        assertThat(run("import tuesday.jsonl").requireOk().err()).contains("has 0 of the input's 2", "erased since");
+        assertThat(out("export -s dump")).isEmpty();
+    }
+
+    @Test
     void aLimitedOperatorErasesItsStream() {
         shop("submit -s shop-user secret");
         assertThat(shop("erase shop-user --yes --wait")).contains("is erased");
