@@ -52,6 +52,8 @@ public final class LineReader {
     private long lines;
     private boolean started;
     private boolean ended;
+    /** Whether the last line of UTF-16 ended with a carriage return, to which a line feed may belong. */
+    private boolean afterReturn;
     /** Decodes the input if it is UTF-16; null if the input is read as bytes. */
     private @Nullable BufferedReader characters;
     /** The exception for the refused line that stopped the reading; null if no line was refused. */
@@ -171,11 +173,21 @@ public final class LineReader {
 
     private void cutCharacters(BufferedReader reader) throws IOException {
         try {
-            String line = reader.readLine();
-            if (line == null) {
-                ended = true;
-            } else {
-                add(line.getBytes(StandardCharsets.UTF_8));
+            int next = reader.read();
+            if (afterReturn && next == '\n') {
+                afterReturn = false;
+                return;
+            }
+            StringBuilder line = new StringBuilder();
+            // A character takes at least a byte, so a line that is cut short here is refused, even without its mark.
+            while (next >= 0 && next != '\n' && next != '\r' && line.length() - 1 <= lineBytesMax) {
+                line.append((char) next);
+                next = reader.read();
+            }
+            afterReturn = next == '\r';
+            ended = next < 0;
+            if (!ended || !line.isEmpty()) {
+                add(line.toString().getBytes(StandardCharsets.UTF_8));
             }
         } catch (CharacterCodingException e) {
             refuse("is cut off, or not in UTF-16, which the first bytes stand for");

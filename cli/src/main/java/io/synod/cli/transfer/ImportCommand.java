@@ -29,8 +29,8 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = {
                 "Appends the values of a file of JSON lines, such as 'synod export' writes, each once and in order.",
-                "A line is like {\"time\":\"2026-12-24T18:00:00Z\", \"streams\":[\"seat-7\"], \"headers\":{\"type\":"
-                        + "\"Booked\"}, \"value\":\"text\"}. Only the value is required.",
+                "A line is like {\"time\":\"2026-12-24T18:00:00Z\", \"streams\":[\"seat-7\"], \"headers\":{\"user\":"
+                        + "\"ann\"}, \"value\":\"text\"}. Only the value is required.",
                 "The log records how far the import is. After an interruption, run the same command again."
         })
 public final class ImportCommand extends Subcommand {
@@ -44,14 +44,18 @@ public final class ImportCommand extends Subcommand {
     private AccessOption cluster = new AccessOption();
 
     @Parameters(arity = "0..1", paramLabel = "FILE",
-            description = "The file to read. All its lines are checked before any is imported. Default: standard "
-                    + "input, which is imported up to its first bad line.")
+            description = "The file to read, plain or in gzip. All its lines are checked before any is imported. "
+                    + "Default: standard input, which is imported up to its first bad line.")
     private @Nullable Path file;
 
     @Option(names = "--name", paramLabel = "NAME",
             description = "Make this a separate import, which is continued only under the same name. Without it, an "
                     + "import is recognized by its first value and by the file's name.")
     private @Nullable String name;
+
+    @Option(names = "--dry-run",
+            description = "Check all lines, and show the first values as they would be stored. Write nothing.")
+    private boolean dryRun;
 
     @Option(names = {"-q", "--quiet"}, description = "Show no progress.")
     private boolean quiet;
@@ -64,15 +68,24 @@ public final class ImportCommand extends Subcommand {
         }
         Path regular = source != null && Files.isRegularFile(source) ? source : null;
         String known = nameOf(regular);
-        try (ClusterAccess access = cluster.openToWrite();
+        try (ClusterAccess access = dryRun ? cluster.open() : cluster.openToWrite();
                 ProgressBar bar = new ProgressBar(err(),
                         ProgressBar.Style.of(quiet, Progress.isTerminal()), System::nanoTime)) {
             int bytesMax = access.valueBytesMax();
+            if (dryRun) {
+                try (InputStream in = source == null ? System.in : new FileInputStream(source.toFile())) {
+                    DryRun.check(new ImportInput(in, bytesMax), this::printOut, bar);
+                }
+                return ExitStatus.OK.code();
+            }
             int total = regular == null ? UNKNOWN_TOTAL : check(regular, bytesMax, bar);
             try (InputStream in = source == null ? System.in : new FileInputStream(source.toFile())) {
                 ImportInput input = new ImportInput(in, bytesMax);
                 bar.line(importAll(input, regular, access, known, bar, (activity, values) -> bar.show(wordFor(activity),
                         values, total > 0 ? (double) values / total : ProgressBar.UNKNOWN)));
+                if (regular == null) {
+                    input.warnings().forEach(bar::line);
+                }
                 if (input.erased() > 0) {
                     bar.line("left out as erased: " + ProgressBar.count(input.erased()));
                 }
@@ -114,6 +127,7 @@ public final class ImportCommand extends Subcommand {
             while (input.next() != null) {
                 bar.show("checking", input.values(), in.getChannel().position() / size);
             }
+            input.warnings().forEach(bar::line);
             return input.values();
         }
     }

@@ -34,7 +34,7 @@ final class ImportInput {
      */
     record Step(long line, List<Bytes> values, int bytes, ImportProgress before, ImportProgress after) {}
 
-    /** A line cannot be imported. The message names the line, and has no control characters. */
+    /** The input cannot be imported. The message names the line if one is to blame, and has no control characters. */
     static final class BadLineException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -44,6 +44,7 @@ final class ImportInput {
     }
 
     private final LineReader reader;
+    private final Doubts doubts = new Doubts();
     private final int appendBytesMax;
     private Iterator<Bytes> batch = Collections.emptyIterator();
     private long line;
@@ -52,7 +53,7 @@ final class ImportInput {
 
     /** @param appendBytesMax the size of the largest value that the cluster takes, which also bounds an append */
     ImportInput(InputStream in, int appendBytesMax) {
-        this.reader = new LineReader(in, CHARS_A_BYTE_MAX * appendBytesMax + LABEL_CHARS_MAX, false,
+        this.reader = new LineReader(new UnpackedInput(in), CHARS_A_BYTE_MAX * appendBytesMax + LABEL_CHARS_MAX, false,
                 "more than the JSON of the largest value needs (paxos.limits.value-bytes-max)");
         this.appendBytesMax = appendBytesMax;
     }
@@ -77,6 +78,7 @@ final class ImportInput {
                 } else {
                     first = values.isEmpty() ? line : first;
                     values.add(parsed.toValue());
+                    doubts.inspect(line, text, parsed, values.getLast());
                     bytes += values.getLast().bytes().length();
                 }
                 if (!parsed.hasMore() && !values.isEmpty()) {
@@ -153,6 +155,11 @@ final class ImportInput {
     /** Returns how many values the appends so far have had. */
     int values() {
         return progress.values();
+    }
+
+    /** Returns what looks mangled in the lines so far. */
+    List<String> warnings() {
+        return doubts.warnings();
     }
 
     /** Returns how many lines so far have stood for erased values, and were left out. */

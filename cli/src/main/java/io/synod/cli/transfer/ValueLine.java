@@ -24,17 +24,20 @@ import tools.jackson.core.json.JsonFactory;
 /** One line of an import's input, which {@link LineWriter} or another program has written. */
 final class ValueLine {
 
-    private static final JsonFactory JSON = JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+    static final JsonFactory JSON = JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build()).build();
 
-    private static final List<String> MEMBERS = List.of("value", "encoding", "streams", "headers", "time", "more");
+    private static final List<String> MEMBERS =
+            List.of("value", "type", "encoding", "streams", "headers", "time", "more");
     /** PostgreSQL and the command {@code base64} break their output into lines. */
     private static final Pattern LINE_BREAK = Pattern.compile("[\r\n]");
     private static final int SHOWN_CHARS_MAX = 40;
 
     private final List<String> streams = new ArrayList<>();
     private final Map<String, String> headers = new LinkedHashMap<>();
+    private final List<String> dropped = new ArrayList<>();
     private @Nullable Bytes value;
+    private @Nullable String type;
     private boolean isBase64;
     private @Nullable String time;
     private boolean hasMore;
@@ -48,6 +51,23 @@ final class ValueLine {
      * @throws IllegalArgumentException if the line is not one object of the format. The message says why
      */
     static ValueLine parse(Bytes text) {
+        try {
+            return read(text);
+        } catch (IllegalArgumentException e) {
+            String cause = ForeignFormat.causeOf(text);
+            throw cause == null ? e : new IllegalArgumentException(cause, e);
+        }
+    }
+
+    static boolean isJson(String text) {
+        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text)) {
+            return parser.nextToken() != null && parser.skipChildren().nextToken() == null;
+        } catch (JacksonException _) {
+            return false;
+        }
+    }
+
+    private static ValueLine read(Bytes text) {
         ValueLine line = new ValueLine();
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text.toByteArray())) {
             JsonToken first = parser.nextToken();
@@ -71,17 +91,25 @@ final class ValueLine {
         boolean isNull = parser.hasToken(JsonToken.VALUE_NULL);
         switch (name) {
             case "value" -> value = isNull ? null : readValue(parser, text);
+            case "type" -> {
+                require(isNull || (parser.hasToken(JsonToken.VALUE_STRING) && !parser.getString().isBlank()),
+                        "\"type\" must be a string that is not blank");
+                type = isNull ? null : parser.getString();
+            }
             case "encoding" -> {
                 isBase64 = !isNull;
                 require(isNull || "base64".equals(parser.getString()), "\"encoding\" must be \"base64\", or left out");
             }
             case "streams" -> readStreams(parser);
             case "headers" -> readHeaders(parser);
-            case "time" -> time = isNull ? OriginalTime.UNKNOWN : readTime(parser.getString());
+            case "time" -> time = isNull ? OriginalTime.UNKNOWN : readTime(parser);
             case "more" -> hasMore = readFlag(name, parser);
             case "erased" -> isErased = readFlag(name, parser);
             // These members of 'synod tail --format json' mean nothing in another log.
-            case "instance", "index", "session", "number" -> parser.skipChildren();
+            case "instance", "index", "session", "number" -> {
+                dropped.add(name);
+                parser.skipChildren();
+            }
             default -> {
                 String near = NearestName.among(MEMBERS, name);
                 throw new IllegalArgumentException("it has the unknown member " + shown(name) + "; "
@@ -133,7 +161,10 @@ final class ValueLine {
         }
     }
 
-    private static String readTime(String text) {
+    private static String readTime(JsonParser parser) {
+        require(!parser.currentToken().isStructStart(), "\"time\" is an object or an array; must be a string."
+                + " For a date of mongoexport, run: jq -c '.time |= .[\"$date\"]'");
+        String text = parser.getString();
         String header = OriginalTime.headerFor(text);
         if (header == null) {
             throw new IllegalArgumentException("\"time\" is " + shown(text) + "; must be a date, a time and its offset,"
@@ -154,8 +185,13 @@ final class ValueLine {
         }
     }
 
-    private static String shown(String text) {
+    static String shown(String text) {
         return "\"" + (text.length() > SHOWN_CHARS_MAX ? text.substring(0, SHOWN_CHARS_MAX) + "..." : text) + "\"";
+    }
+
+    /** Returns whether members are not stored, although the line lacks the position that {@code tail} writes. */
+    boolean dropsMembers() {
+        return !dropped.isEmpty() && !(dropped.contains("instance") && dropped.contains("index"));
     }
 
     /** Returns whether the next line belongs to the same append. */
@@ -194,7 +230,7 @@ final class ValueLine {
             throw new IllegalArgumentException("with the header " + OriginalTime.HEADER + ", " + e.getMessage()
                     + ". Shorten its headers, or remove its \"time\"", e);
         }
-        return new AtomicAppend.Value(labels, bytes);
+        return new AtomicAppend.Value(labels, type == null ? bytes : EventType.putInto(bytes, type));
     }
 
     private static Bytes decoded(Bytes base64) {
