@@ -22,7 +22,7 @@ image:
   # The names of secrets for that registry.
   pullSecrets: []
 
-# Properties for every service (docs/configuration.md), such as paxos.learner.retention.age: unlimited.
+# Properties for every service (docs/reference/configuration.md), such as paxos.learner.retention.age: unlimited.
 properties: {}
 # More options for the JVM of every service.
 javaOptions: ""
@@ -70,7 +70,7 @@ tls:
   # A secret with tls.crt, tls.key and ca.crt, as cert-manager writes it. If it is set, HTTP uses TLS.
   secretName: ""
 
-# Accepts the JWTs of an OpenID provider (docs/providers.md). Its other settings go into properties.
+# Accepts the JWTs of an OpenID provider (docs/operate/providers.md). Its other settings go into properties.
 jwt:
   issuer: ""
   audience: synod

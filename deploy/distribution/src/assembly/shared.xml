@@ -25,8 +25,10 @@
       <includes>
         <include>LICENSE</include>
         <include>docs</include>
-        <include>docs/commands.md</include>
-        <include>docs/installation.md</include>
+        <include>docs/reference</include>
+        <include>docs/start</include>
+        <include>docs/reference/commands.md</include>
+        <include>docs/start/installation.md</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

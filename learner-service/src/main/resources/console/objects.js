@@ -1,4 +1,4 @@
-// Puts the values of replicated objects and locks into words. docs/wire-format.md has their layout.
+// Puts the values of replicated objects and locks into words. docs/internals/wire-format.md has their layout.
 
 const MARK = '\xb3\x1e\x97\x5c\x08\xe4\x62\x01';
 const QUIET = 0x80;

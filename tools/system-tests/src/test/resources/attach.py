@@ -1,6 +1,6 @@
 """Reads COUNT values from the learner at PORT over a WebSocket, and breaks the connection off CUTS times, at random.
 
-Written with Python's standard library alone, from docs/applications.md and RFC 6455. It goes on after the last value each
+Written with Python's standard library alone, from docs/build/applications.md and RFC 6455. It goes on after the last value each
 time, by instance and index. It prints the values, a line each, and at the end to standard error how often it connected.
 """
 import base64, json, os, random, socket, struct, sys

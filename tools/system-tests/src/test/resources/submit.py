@@ -1,6 +1,6 @@
 """Submits the values 1 to COUNT to the client-service at PORT over a WebSocket, and breaks the connection off CUTS times, at random.
 
-Written with Python's standard library alone, from docs/applications.md and RFC 6455. After each cut it submits again what has no
+Written with Python's standard library alone, from docs/build/applications.md and RFC 6455. After each cut it submits again what has no
 outcome, under the same numbers and keys. It prints to standard error how often it connected.
 """
 import base64, json, os, random, socket, struct, sys, uuid

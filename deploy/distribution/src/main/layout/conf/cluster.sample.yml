@@ -1,5 +1,5 @@
 # The configuration that all services of a cluster share. Copy it to cluster.yml and change the copy: a new version brings this file
-# anew. Every property is listed in docs/configuration.md. Without the file a cluster is three acceptors, two proposers and
+# anew. Every property is listed in docs/reference/configuration.md. Without the file a cluster is three acceptors, two proposers and
 # two learners at the usual ports of this host.
 
 paxos:

@@ -233,7 +233,7 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
     /**
      * Returns the number that identifies the cluster in every datagram. The number is computed from just two things:
      * the cluster's name, and whether the cluster consists of replicas. So it stays the same when members change. It is
-     * the first 8 bytes of a SHA-256. {@code docs/wire-format.md} specifies the input.
+     * the first 8 bytes of a SHA-256. {@code docs/internals/wire-format.md} specifies the input.
      */
     public long clusterId() {
         byte[] text = name.getBytes(StandardCharsets.UTF_8);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** The bytes of a session's claim and of its reports. {@code docs/wire-format.md} has their layout. */
+/** The bytes of a session's claim and of its reports. {@code docs/internals/wire-format.md} has their layout. */
 public final class SessionMessages {
 
     private static final byte OPENED = 1;

@@ -189,7 +189,8 @@ final class RemoteNewLog {
         if (answer.status() == NOT_FOUND) {
             throw new CommandFailure(ExitStatus.REFUSED,
                     rest.name() + " is embedded or of an earlier version, and begins"
-                            + " a new log only by hand (docs/recovery.md, docs/backup.md); " + otherwise);
+                            + " a new log only by hand (docs/operate/recovery.md,"
+                            + " docs/operate/backup.md); " + otherwise);
         }
         if (!answer.isOk()) {
             throw new CommandFailure(answer.status() / 100 == 4 ? ExitStatus.REFUSED : ExitStatus.FAILED,

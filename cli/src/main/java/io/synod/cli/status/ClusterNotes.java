@@ -77,7 +77,7 @@ final class ClusterNotes {
             return null;
         }
         return senders.firstKey() == 0
-                ? "datagrams are in plain text, because the cluster has no key (docs/keys-and-tokens.md)"
+                ? "datagrams are in plain text, because the cluster has no key (docs/operate/keys-and-tokens.md)"
                 : "datagrams are sealed with " + keyName(senders.firstKey());
     }
 

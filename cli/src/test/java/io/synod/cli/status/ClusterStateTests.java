@@ -176,7 +176,8 @@ class ClusterStateTests {
         assertThat(lastLine(sealing(NodeType.ACCEPTOR, 2), sealing(NodeType.LEARNER, 1)))
                 .isEqualTo("datagrams are sealed with different keys: key 1 by learner-0, key 2 by acceptor-0");
         assertThat(lastLine(sealing(NodeType.ACCEPTOR, 0)))
-                .isEqualTo("datagrams are in plain text, because the cluster has no key (docs/keys-and-tokens.md)");
+                .isEqualTo("datagrams are in plain text, because the cluster has no key"
+                        + " (docs/operate/keys-and-tokens.md)");
     }
 
     @Test

@@ -51,7 +51,8 @@ public final class KeyFile {
         String holder = ring.scope() == KeyScope.CLUSTER
                 ? "# Keys of a Synod cluster, for its nodes only: anyone who has them speaks as any of these.\n"
                 : "# Keys for clients of a Synod cluster. Anyone who has them speaks as a client.\n";
-        return holder + "# The first seals, each is accepted: docs/keys-and-tokens.md says how they are rotated.\n"
+        return holder + "# The first seals, each is accepted:"
+                + " docs/operate/keys-and-tokens.md says how they are rotated.\n"
                 + ring.text();
     }
 

@@ -28,14 +28,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares every property under {@code paxos}, in the order of {@code docs/configuration.md}. All roles share these
- * properties, so one file can serve a whole cluster. {@link PropertyValues} gives their values.
+ * Declares every property under {@code paxos}, in the order of {@code docs/reference/configuration.md}. All roles share
+ * these properties, so one file can serve a whole cluster. {@link PropertyValues} gives their values.
  */
 public final class PaxosProperties {
 
     private static final List<Property<?>> ALL = new ArrayList<>();
     private static final String KEPT =
-            " It sets the limit of a new cluster. Later it [only raises the limit](streams.md#retention).";
+            " It sets the limit of a new cluster. Later it [only raises the limit](../build/streams.md#retention).";
 
     public static final Property<Integer> ID = declare(
             "paxos.id", CLUSTER, Whole.ANY, "0",
@@ -81,11 +81,12 @@ public final class PaxosProperties {
             "The host of the nodes that are configured by a count, such as `acceptor-count`.");
     public static final Property<List<String>> CONTINUES = declare(
             "paxos.cluster.continues", CLUSTER, new TextList(), "",
-            "The `LOG:INSTANCE` of each former log that this log [continues](recovery.md), newest"
+            "The `LOG:INSTANCE` of each former log that this log [continues](../operate/recovery.md), newest"
                     + " first. A node stops if its value differs from the value with which the log began.");
     public static final Property<Integer> FORMING_LEVEL = declare(
             "paxos.cluster.forming-level", CLUSTER, new Whole(Levels.OWN.lowest(), Levels.OWN.highest()), null,
-            "The [protocol level](upgrading.md#upgrading) at which acceptors form a new log. All acceptors need the"
+            "The [protocol level](../operate/upgrading.md#upgrading) at which acceptors"
+                    + " form a new log. All acceptors need the"
                     + " same value. The default is the newest level, or the oldest if the log continues another log;"
                     + " `recover` and `restore` set the level of the log that they continue. An existing log keeps its"
                     + " level.");
@@ -101,7 +102,8 @@ public final class PaxosProperties {
             "How many learners must have stored an instance before acceptors trim (delete) it; by default a majority.");
     public static final Property<Integer> QUORUM_TRIM_MIN = declare(
             "paxos.quorum.trim-min", CLUSTER, Whole.ANY, null,
-            "A smaller [trim quorum](disk-space.md#trimming) that applies when an acceptor is nearly full, and after a"
+            "A smaller [trim quorum](../operate/disk-space.md#trimming) that applies when"
+                    + " an acceptor is nearly full, and after a"
                     + " change of members. It must not exceed `paxos.quorum.trim`. The default is 1, or the value of"
                     + " `paxos.quorum.trim` if you have set that property.");
 
@@ -114,7 +116,8 @@ public final class PaxosProperties {
                     + " the operating system chooses a port.");
     public static final Property<String> KEY_FILE = declare(
             "paxos.security.key-file", NETWORK_AND_SECURITY, new Text(), null,
-            "The file with the [keys](keys-and-tokens.md#keys) that seal (encrypt and authenticate) datagrams. The file"
+            "The file with the [keys](../operate/keys-and-tokens.md#keys) that seal"
+                    + " (encrypt and authenticate) datagrams. The file"
                     + " is read again when it changes.");
     public static final Property<String> KEYS = declare(
             "paxos.security.keys", NETWORK_AND_SECURITY, new Text(), null,
@@ -124,7 +127,8 @@ public final class PaxosProperties {
             "Allows UDP beyond the loopback interface without a key.");
     public static final Property<List<String>> TOKENS = declare(
             "paxos.security.tokens", NETWORK_AND_SECURITY, new TextList(), "",
-            "`NAME:ROLE:HASH` for each [token](keys-and-tokens.md#tokens). The hash is a SHA-256 in hexadecimal or"
+            "`NAME:ROLE:HASH` for each [token](../operate/keys-and-tokens.md#tokens). The"
+                    + " hash is a SHA-256 in hexadecimal or"
                     + " Base64.");
     public static final Property<String> TOKENS_FILE = declare(
             "paxos.security.tokens-file", NETWORK_AND_SECURITY, new Text(), null,
@@ -132,7 +136,8 @@ public final class PaxosProperties {
                     + " unusable, the service logs that and keeps its current tokens.");
     public static final Property<String> JWT_ISSUER = declare(
             "paxos.security.jwt.issuer", NETWORK_AND_SECURITY, new Text(), null,
-            "The URL of the [OpenID provider](keys-and-tokens.md#tokens-of-an-openid-provider) whose JWTs this service"
+            "The URL of the [OpenID"
+                    + " provider](../operate/keys-and-tokens.md#tokens-of-an-openid-provider) whose JWTs this service"
                     + " accepts, exactly as in their claim `iss`.");
     public static final Property<String> JWT_AUDIENCE = declare(
             "paxos.security.jwt.audience", NETWORK_AND_SECURITY, new Text(), null,
@@ -143,10 +148,11 @@ public final class PaxosProperties {
     public static final Property<List<String>> JWT_SUBJECTS = declare(
             "paxos.security.jwt.subjects", NETWORK_AND_SECURITY, new TextList(), "",
             "`SUBJECT RIGHT...` for each subject whose JWTs get rights beside those in their claim, such as a"
-                    + " [service account](providers.md#kubernetes).");
+                    + " [service account](../operate/providers.md#kubernetes).");
     public static final Property<String> JWT_RESOURCE_SERVER = declare(
             "paxos.security.jwt.resource-server", NETWORK_AND_SECURITY, new Text(), null,
-            "The name that [Cognito](providers.md#amazon-cognito) puts before each right, with a slash. A JWT with such"
+            "The name that [Cognito](../operate/providers.md#amazon-cognito) puts before"
+                    + " each right, with a slash. A JWT with such"
                     + " a right needs no `aud`.");
     public static final Property<String> JWT_KEYS_URL = declare(
             "paxos.security.jwt.keys-url", NETWORK_AND_SECURITY, new Text(), null,
@@ -188,7 +194,7 @@ public final class PaxosProperties {
     public static final Property<StorageKind> ACCEPTOR_STORAGE = declare(
             "paxos.acceptor.storage", STORAGE, new Choice<>(StorageKind.class), "durable",
             "Where the acceptor keeps its state. `memory` is faster, but the acceptor must then"
-                    + " [rejoin](repair.md#replacing-an-acceptor) after each restart.");
+                    + " [rejoin](../operate/repair.md#replacing-an-acceptor) after each restart.");
     public static final Property<String> ACCEPTOR_DIRECTORY = declare(
             "paxos.acceptor.data-directory", STORAGE, new Text(), null,
             "A directory for this acceptor only; by default `data/ROLE-ID`.");
@@ -231,10 +237,11 @@ public final class PaxosProperties {
             "paxos.learner.local-bytes-max", STORAGE, new Limit<>(new Size(1 << 20, 1L << 50), Long.MAX_VALUE),
             "unlimited",
             "How many bytes of the log this learner holds at most, whatever the cluster keeps. It is for [a learner"
-                    + " with a small disk](streams.md#a-learner-with-a-small-disk), and applies at once.");
+                    + " with a small disk](../build/streams.md#a-learner-with-a-small-disk), and applies at once.");
     public static final Property<Duration> KEYS_KEPT_FOR = declare(
             "paxos.learner.keys-kept-for", STORAGE, new Time(true), "24h",
-            "For how long a retry under an [idempotency key](applications.md#how-long-a-key-holds) is recognized by URL"
+            "For how long a retry under an [idempotency"
+                    + " key](../build/applications.md#how-long-a-key-holds) is recognized by URL"
                     + " and HTTP, within the retention. With 0, only `paxos.limits.keys-max` counts.");
     public static final Property<Integer> CHECKPOINTS_KEPT = declare(
             "paxos.learner.checkpoints-kept", STORAGE, new Whole(1, 1_000), "3",
@@ -299,14 +306,14 @@ public final class PaxosProperties {
     public static final Property<Boolean> OFFLOAD = declare(
             "paxos.transport.offload", ADVANCED, new Flag(), "true",
             "Whether the node sends and receives many datagrams in one system call, where Linux [supports"
-                    + " that](hosts.md#networks).");
+                    + " that](../operate/hosts.md#networks).");
     public static final Property<Integer> MAILBOX_TASKS_MAX = declare(
             "paxos.transport.mailbox-tasks-max", ADVANCED, new Whole(1, 1 << 20), "" + EventLoop.MAILBOX_TASKS_MAX,
             "How many calls from other threads may wait for the node's event loop.");
     public static final Property<Integer> ACCEPTOR_CLIENTS_MAX = declare(
             "paxos.acceptor.clients-max", ADVANCED, new Whole(1, 1 << 16), "1024",
             "How many clients may be registered to receive the acceptor's messages. A separate, [higher"
-                    + " limit](decisions/0006-what-goes-at-a-bound.md) bounds how many clients the node remembers.");
+                    + " limit](../decisions/0006-what-goes-at-a-bound.md) bounds how many clients the node remembers.");
     public static final Property<Integer> VALUES_PER_INSTANCE_MAX = declare(
             "paxos.proposer.max-values-per-instance", ADVANCED, new Whole(1, ProtocolLimits.VALUES_MAX),
             "" + ProtocolLimits.VALUES_MAX,
@@ -336,7 +343,7 @@ public final class PaxosProperties {
             "paxos.proposer.queued-bytes-max", ADVANCED, new Size(1, 1 << 30), "32MB",
             "How many bytes may wait to be proposed before the proposer refuses further entries. It must be at least"
                     + " `paxos.limits.value-bytes-max`. An embedded member's default"
-                    + " [follows the heap](embedding.md#memory).");
+                    + " [follows the heap](../build/embedding.md#memory).");
     public static final Property<Boolean> CAN_TRIM = declare(
             "paxos.learner.can-trim", ADVANCED, new Flag(), "true",
             "Whether the learner may ask acceptors to trim. If several learners may, one asks on behalf of all."
@@ -353,7 +360,8 @@ public final class PaxosProperties {
                     + " to true, and is otherwise lowered to the limit.");
     public static final Property<Duration> EXCLUDE_AFTER = declare(
             "paxos.learner.exclude-after", ADVANCED, new Time(false), "10m",
-            "How long a learner must be silent before it can be [excluded](disk-space.md#excluding-a-learner) from"
+            "How long a learner must be silent before it can be"
+                    + " [excluded](../operate/disk-space.md#excluding-a-learner) from"
                     + " trims. A shorter time than `paxos.timing.learner-lease` is raised to that lease.");
     public static final Property<Boolean> CATCH_UP = declare(
             "paxos.learner.catch-up", ADVANCED, new Flag(), "true",
@@ -361,7 +369,8 @@ public final class PaxosProperties {
                     + " instance from another learner. If false, it stops.");
     public static final Property<Long> SKIP_THROUGH = declare(
             "paxos.learner.skip-through", ADVANCED, new Count(0), "0",
-            "Accepts the loss of [the instances that no learner has](repair.md#when-no-member-has-a-range), up to this"
+            "Accepts the loss of [the instances that no learner"
+                    + " has](../operate/repair.md#when-no-member-has-a-range), up to this"
                     + " one. Such holes then hold back no trim, and do not count against the cluster's health. A"
                     + " learner that waits for them deletes its own log, and continues from a snapshot.");
     public static final Property<Integer> MEMORY_INSTANCES = declare(
@@ -372,7 +381,7 @@ public final class PaxosProperties {
             "paxos.learner.memory-bytes", ADVANCED, new Size(1, 1L << 40), "64MB",
             "How many bytes of the newest instances the learner keeps in memory. With `storage=memory`, the learner"
                     + " keeps no older instances. An embedded member's default"
-                    + " [follows the heap](embedding.md#memory).");
+                    + " [follows the heap](../build/embedding.md#memory).");
     public static final Property<Duration> SUBSCRIBER_SILENCE_MAX = declare(
             "paxos.learner.subscriber-silence-max", ADVANCED, new Time(false), "2m",
             "How long a WebSocket's reader may be silent before the learner closes the WebSocket. It must be at least"

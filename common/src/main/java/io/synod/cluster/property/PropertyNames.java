@@ -45,7 +45,7 @@ public final class PropertyNames {
         Map<String, String> known = byLetters();
         String near = NearestName.among(known.keySet(), letters(withoutIndex(name)));
         return ConfigurationException.unknown(name, where, near == null
-                ? "docs/configuration.md lists what there is"
+                ? "docs/reference/configuration.md lists what there is"
                 : "did you mean " + known.get(near) + "?");
     }
 

@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  *   in format 5, and from format 6 on if it has streams:
  *     floor (12)
  *     consumers: count (4), each: length of the name (1), name, position (12), time of the last move (8)
- *     only in format 7: the owners of consumers, as {@code docs/wire-format.md} lays them out
+ *     only in format 7: the owners of consumers, as {@code docs/internals/wire-format.md} lays them out
  *     streams, least recently written first: count (4), each: hash (8), last position (12)
  * </pre>
  */

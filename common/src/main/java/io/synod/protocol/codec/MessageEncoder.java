@@ -58,7 +58,7 @@ import io.synod.protocol.message.Trimmed;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Writes the bodies of messages, as {@code docs/wire-format.md} specifies them. */
+/** Writes the bodies of messages, as {@code docs/internals/wire-format.md} specifies them. */
 final class MessageEncoder {
 
     private MessageEncoder() {}

@@ -1,6 +1,7 @@
 /**
  * Encodes and decodes messages. All input is validated: every reader returns either the decoded result or a
- * {@link io.synod.protocol.codec.RejectReason}, and never throws. {@code docs/wire-format.md} specifies the bytes.
+ * {@link io.synod.protocol.codec.RejectReason}, and never throws. {@code docs/internals/wire-format.md} specifies the
+ * bytes.
  */
 @NullMarked
 package io.synod.protocol.codec;

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One entry of a batch. {@code docs/wire-format.md} specifies the bytes. */
+/** One entry of a batch. {@code docs/internals/wire-format.md} specifies the bytes. */
 public sealed interface LogEntry {
 
     /** The first entry of instance 1. It holds the limits on sessions and idempotency keys for the whole log. */

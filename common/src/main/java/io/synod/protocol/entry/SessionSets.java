@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a set of sessions by the differences between their ids, so that a session usually takes one to three bytes.
- * {@code docs/wire-format.md} specifies the bytes, under "Envelopes".
+ * {@code docs/internals/wire-format.md} specifies the bytes, under "Envelopes".
  */
 final class SessionSets {
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * acceptor votes under it. Forming the log creates membership 1, which adds the acceptors' storage ids.
  *
  * @param number the number of this membership in its log; each change of members adds one
- * @param level the protocol level that the members speak ({@code docs/wire-format.md})
+ * @param level the protocol level that the members speak ({@code docs/internals/wire-format.md})
  * @param replicas whether the acceptor, the proposer and the learner with the same id run in one process
  * @param quorums the sizes of the acceptors' quorums
  * @param trimQuorum how many learners must hold an instance before acceptors trim it

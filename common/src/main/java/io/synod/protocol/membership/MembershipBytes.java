@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes memberships. Messages, log entries and stores all use this format, which
- * {@code docs/wire-format.md} specifies. All integers are big-endian.
+ * {@code docs/internals/wire-format.md} specifies. All integers are big-endian.
  */
 public final class MembershipBytes {
 

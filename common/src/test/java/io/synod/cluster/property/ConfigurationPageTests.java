@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tables of {@code docs/configuration.md} are what {@link PaxosProperties} declares. With
+ * The tables of {@code docs/reference/configuration.md} are what {@link PaxosProperties} declares. With
  * {@code -Dsynod.properties.rewrite=true} they are written again.
  */
 class ConfigurationPageTests {
 
-    private static final Path PAGE = Path.of("../docs/configuration.md");
+    private static final Path PAGE = Path.of("../docs/reference/configuration.md");
     private static final String HEAD = "| property | default | allowed | meaning |\n|---|---|---|---|\n";
 
     @Test

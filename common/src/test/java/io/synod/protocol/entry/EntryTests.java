@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The entries of a batch, as {@code docs/wire-format.md} draws them. */
+/** The entries of a batch, as {@code docs/internals/wire-format.md} draws them. */
 class EntryTests {
 
     private static final SessionId SESSION = new SessionId(5, 2);

@@ -17,7 +17,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What is derived from a key and what a seal covers, worked out here a second time from docs/wire-format.md. */
+/**
+ * What is derived from a key and what a seal covers, worked out here a second time from docs/internals/wire-format.md.
+ */
 class DatagramCipherTests {
 
     private static final long CLUSTER = 0x0102030405060708L;

@@ -38,7 +38,7 @@ class UpdateTests {
     @TempDir
     Path directory;
 
-    /** The method of {@code docs/streams.md}. */
+    /** The method of {@code docs/build/streams.md}. */
     private static boolean book(Log<String> log, String seat) {
         return log.streamNamed(seat).update(history -> history.values().contains("booked") || history.hasErased()
                 ? Append.empty() : Append.of("booked")).isPresent();

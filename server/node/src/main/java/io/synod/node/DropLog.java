@@ -81,7 +81,7 @@ final class DropLog implements AutoCloseable {
             case VERSION ->
                     log.warn("Rejected {} datagrams since the last such line: version. Their senders speak another"
                             + " protocol level: all nodes must run versions of Synod that know each other"
-                            + " (docs/upgrading.md)", more);
+                            + " (docs/operate/upgrading.md)", more);
             case OLD_MEMBERSHIP, UNNAMED_LOG -> log.debug("Rejected {} datagrams: {}", more, reason.tag());
             case ENDED_LOG ->
                     log.warn("Rejected {} datagrams since the last such line: ended_log. Their senders are of a"

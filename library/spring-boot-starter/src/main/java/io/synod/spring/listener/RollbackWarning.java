@@ -52,7 +52,7 @@ final class RollbackWarning implements AppendWatch.Watcher {
                 logger.warn(place + " appends in a transaction, and the values stay in the log if that is rolled back. "
                         + (isListener ? "The listener then appends them again, so give the append a key"
                                 : "Append outside the transaction, and let a @SynodListener write the tables")
-                        + "; see docs/spring.md#transactions");
+                        + "; see docs/build/spring.md#transactions");
             }
         }
     }

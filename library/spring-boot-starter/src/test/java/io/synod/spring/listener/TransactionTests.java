@@ -38,7 +38,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** What {@code docs/spring.md} says of transactions. */
+/** What {@code docs/build/spring.md} says of transactions. */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 @SuppressWarnings("unused") // The container calls the methods.

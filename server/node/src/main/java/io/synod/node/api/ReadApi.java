@@ -137,7 +137,7 @@ public final class ReadApi {
                     + " synod.binary.v1 binary batches; those of synod.binary.v2 also have times, streams and"
                     + " headers. If the read was to begin with values that retention has dropped, the handshake's"
                     + " answer has the header Synod-Complete: false, and the first frame says so too."
-                    + " docs/applications.md lists the close codes.")
+                    + " docs/build/applications.md lists the close codes.")
             .parameter(text(QUERY, "from",
                     "Where to begin: an instance (42), a position (42:7), a time of the log"
                             + " (2026-12-24T18:00:00Z), earliest or latest. By default latest.")

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers values for one frame of a binary subprotocol; {@code docs/wire-format.md} has its layout. Values
+ * Gathers values for one frame of a binary subprotocol; {@code docs/internals/wire-format.md} has its layout. Values
  * that follow each other in an instance and in a session share a header. Not for several threads.
  */
 public final class BinaryBatch {

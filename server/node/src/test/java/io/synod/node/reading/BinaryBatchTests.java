@@ -23,7 +23,7 @@ class BinaryBatchTests {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** The example in {@code docs/wire-format.md}. */
+    /** The example in {@code docs/internals/wire-format.md}. */
     @Test
     void theLayoutIsThatOfTheDocument() {
         assertThat(batch.take()).isNull();

@@ -19,7 +19,7 @@ import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcesso
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
-/** Services and commands read the example configuration of {@code docs/several-machines.md} alike. */
+/** Services and commands read the example configuration of {@code docs/operate/several-machines.md} alike. */
 class OperationsPageTests {
 
     private static final int HOSTS = 3;
@@ -29,7 +29,7 @@ class OperationsPageTests {
     Path folder;
 
     private static String block(String language) throws IOException {
-        String page = Files.readString(Path.of("../../docs/several-machines.md"));
+        String page = Files.readString(Path.of("../../docs/operate/several-machines.md"));
         String begin = "```" + language + "\n";
         int from = page.indexOf(begin, page.indexOf("\n## Without init\n")) + begin.length();
         return page.substring(from, page.indexOf("```", from));

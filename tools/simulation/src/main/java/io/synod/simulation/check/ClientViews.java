@@ -4,7 +4,10 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.entry.LogEntry;
 
-/** Says what a client must be shown of a batch (rule M26), by the layout that {@code docs/wire-format.md} gives. */
+/**
+ * Says what a client must be shown of a batch (rule M26), by the layout that {@code docs/internals/wire-format.md}
+ * gives.
+ */
 final class ClientViews {
 
     /** The level follows the entry's kind and length, the distance, and the number of the membership. */

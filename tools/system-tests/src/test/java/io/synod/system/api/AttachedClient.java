@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An application that reads a learner's WebSocket, written from {@code docs/applications.md} alone: it keeps the
+ * An application that reads a learner's WebSocket, written from {@code docs/build/applications.md} alone: it keeps the
  * position after the last value, and the log's id, and goes on there whenever its connection is lost.
  */
 final class AttachedClient {

@@ -107,7 +107,7 @@ class MonitoringIT {
 
         String tests =
                 read(PROMETHEUS.resolve("tests/synod_test.yml")) + read(PROMETHEUS.resolve("tests/days_test.yml"));
-        String monitoring = read(Path.of("docs/monitoring.md"));
+        String monitoring = read(Path.of("docs/operate/monitoring.md"));
         for (String alert : found(ALERT, read(PROMETHEUS.resolve("rules/synod.yml")))) {
             assertThat(tests).contains("alertname: " + alert + "\n        exp_alerts:\n");
             assertThat(tests).contains("alertname: " + alert + "\n        exp_alerts: []");
@@ -171,7 +171,7 @@ class MonitoringIT {
                 exposed.add(name.asString().replaceFirst("_seconds_(bucket|count|sum|max)$", "_seconds"));
             }
         }
-        String page = read(Path.of("docs/monitoring.md"));
+        String page = read(Path.of("docs/operate/monitoring.md"));
         Set<String> documented = new TreeSet<>(found(Pattern.compile("(?m)^\\| `(paxos_\\w+)"), page));
         assertThat(documented).isEqualTo(exposed);
     }

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
- * {@code docs/commands.md}, from which the script answers {@code --help}, has the help of every command as it is. With
- * {@code -Dsynod.commands.rewrite=true} it is written again.
+ * {@code docs/reference/commands.md}, from which the script answers {@code --help}, has the help of every command as it
+ * is. With {@code -Dsynod.commands.rewrite=true} it is written again.
  */
 class CommandReferenceTests {
 
-    private static final Path PAGE = Path.of("../..", "docs", "commands.md");
+    private static final Path PAGE = Path.of("../..", "docs", "reference/commands.md");
     private static final String FIRST = "## synod\n";
     private static final String EXIT_STATUSES = "\n\nExit status:\n";
     private static final Duration SOON = Duration.ofSeconds(30);

@@ -2,6 +2,7 @@ package io.synod.system.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.cli.SynodCommand;
 import io.synod.system.support.Await;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -58,8 +59,8 @@ class LauncherScriptTests {
     void makeCheckout() throws IOException {
         Path root = Files.createDirectories(temporary.resolve("my synod"));
         Files.copy(Path.of("../..", "synod"), root.resolve("synod"));
-        Files.createDirectory(root.resolve("docs"));
-        Files.copy(Path.of("../..", "docs", "commands.md"), root.resolve("docs/commands.md"));
+        Files.createDirectories(root.resolve("docs/reference"));
+        Files.copy(Path.of("../..", "docs", "reference/commands.md"), root.resolve("docs/reference/commands.md"));
         write(root.resolve("pom.xml"), "", false);
         for (String module : List.of("common", "server/node", "learner-service")) {
             Files.createDirectories(root.resolve(module).resolve("src/main"));

@@ -33,7 +33,7 @@ import org.testcontainers.utility.MountableFile;
 
 /**
  * Sets up a cluster on three machines without Java from a fourth machine, by the commands and files of
- * docs/several-machines.md and nothing else. Each machine is a container with a network of its own.
+ * docs/operate/several-machines.md and nothing else. Each machine is a container with a network of its own.
  */
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 @Tag(Tags.INSTALL)
@@ -133,7 +133,7 @@ class SeveralMachinesIT {
         Path packaged = only("synod_.*\\.deb");
         GenericContainer<?> own = machine(packaged);
         List<GenericContainer<?>> hosts = new ArrayList<>();
-        String section = String.join("\0", Manual.blocks("several-machines.md", "Several machines"));
+        String section = String.join("\0", Manual.blocks("operate/several-machines.md", "Several machines"));
         List<String> addresses = new ArrayList<>();
         for (int id = 0; id < HOSTS; id++) {
             hosts.add(machine(packaged));

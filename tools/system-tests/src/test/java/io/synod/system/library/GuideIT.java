@@ -33,7 +33,7 @@ class GuideIT {
 
     private static String inGuide(String pattern) throws IOException {
         Matcher found = Pattern.compile(pattern, Pattern.DOTALL)
-                .matcher(Files.readString(Synod.root().resolve("docs/guide.md")));
+                .matcher(Files.readString(Synod.root().resolve("docs/start/guide.md")));
         assertThat(found.find()).as(pattern).isTrue();
         return found.group(1);
     }

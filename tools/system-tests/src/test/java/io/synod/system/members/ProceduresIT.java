@@ -110,7 +110,7 @@ class ProceduresIT {
         for (int id = 0; id < 3; id++) {
             hosts.add(address(id));
         }
-        List<String> blocks = Manual.blocks("several-machines.md", "Several machines");
+        List<String> blocks = Manual.blocks("operate/several-machines.md", "Several machines");
         hosts.ok(atMost(3, blocks.get(0)));
         for (int id = 0; id < 3; id++) {
             hosts.ok(
@@ -139,7 +139,7 @@ class ProceduresIT {
     /** Puts a new host with the id that is three higher in the place of a replica. */
     private void replace(int id) throws IOException {
         hosts.add(address(id + 3));
-        hosts.ok(atMost(COMMANDS_MAX, Manual.blocks("members.md", "Replacing a host").getFirst())
+        hosts.ok(atMost(COMMANDS_MAX, Manual.blocks("operate/members.md", "Replacing a host").getFirst())
                 .replace(address(3), address(id + 3)).replace("replica 0", "replica " + id));
     }
 
@@ -240,7 +240,7 @@ class ProceduresIT {
             assertThat(hosts.run("synod status" + CLUSTER).output()).contains("synod recover" + CLUSTER + " begins");
             acknowledged.addAll(load.acknowledged());
             List<String> commands =
-                    atMost(COMMANDS_MAX, Manual.blocks("recovery.md", "On several machines").getFirst()).lines()
+                    atMost(COMMANDS_MAX, Manual.blocks("operate/recovery.md", "On several machines").getFirst()).lines()
                             .toList();
             requireRefused(commands.getFirst(), "kept: all up to instance");
             assertThat(hosts.ok(commands.getLast())).contains("The log continues after instance");
@@ -256,7 +256,8 @@ class ProceduresIT {
             hosts.ok("synod backup saved --learner 2" + CLUSTER);
             load.awaitMore();
             String restore =
-                    atMost(COMMANDS_MAX, Manual.blocks("backup.md", "Restoring on several machines").getFirst()).strip()
+                    atMost(COMMANDS_MAX, Manual.blocks("operate/backup.md", "Restoring on several machines").getFirst())
+                            .strip()
                             .replace("/backups/orders", "saved");
             requireRefused(restore, "--yes");
             List<String> afterBackup = load.acknowledged();
@@ -283,12 +284,12 @@ class ProceduresIT {
         for (int id : List.of(0, 1, 2, 5)) {
             hosts.loseDisk(address(id));
         }
-        hosts.ok("rm -r orders\n" + Manual.blocks("several-machines.md", "Several machines").getFirst());
+        hosts.ok("rm -r orders\n" + Manual.blocks("operate/several-machines.md", "Several machines").getFirst());
         for (int id = 0; id < 3; id++) {
             hosts.ok("ssh root@" + address(id) + " 'sh " + address(id) + "/install'");
         }
         awaitHealthy();
-        hosts.ok(Manual.blocks("backup.md", "Restoring on several machines").getFirst()
+        hosts.ok(Manual.blocks("operate/backup.md", "Restoring on several machines").getFirst()
                 .replace("/backups/orders", "saved"));
         try (Load load = new Load()) {
             acknowledged.addAll(load.acknowledged());

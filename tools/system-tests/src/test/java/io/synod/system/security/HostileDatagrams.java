@@ -45,7 +45,7 @@ final class HostileDatagrams {
             EnumSet.of(Kind.RANDOM, Kind.TRUNCATED, Kind.WRONG_CLUSTER, Kind.WRONG_VERSION, Kind.CORRUPT,
                     Kind.REPLAYED);
 
-    // docs/wire-format.md
+    // docs/internals/wire-format.md
     private static final int VERSION_AT = 4;
     private static final int FLAGS_AT = 5;
     private static final int KEY_ID_AT = 6;

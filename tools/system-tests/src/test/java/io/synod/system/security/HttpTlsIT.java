@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster whose HTTP is encrypted, with the certificates that {@code docs/keys-and-tokens.md} says how to make. */
+/**
+ * A cluster whose HTTP is encrypted, with the certificates that {@code docs/operate/keys-and-tokens.md} says how to
+ * make.
+ */
 @Tag(Tags.SECURITY)
 class HttpTlsIT {
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Runs the steps of {@code docs/providers.md} against a real Keycloak. */
+/** Runs the steps of {@code docs/operate/providers.md} against a real Keycloak. */
 @Tag(Tags.SECURITY)
 @Isolated("Keycloak's start keeps both cores busy")
 class KeycloakIT {
@@ -38,7 +38,7 @@ class KeycloakIT {
     void theManualsStepsGiveAnApplicationItsStreams() throws IOException {
         Requirement.KEYCLOAK.orSkip(getClass(), Files.exists(Keycloak.ARCHIVE) && Commands.exists("curl"));
         Requirement.OPENSSL.orSkip(getClass(), Commands.exists("openssl"));
-        List<String> steps = Manual.blocks("providers.md", "Keycloak");
+        List<String> steps = Manual.blocks("operate/providers.md", "Keycloak");
         assertThat(steps).as("the realm, the mapper, the settings and the write").hasSize(4);
         Certificates certificates = Certificates.make(directory);
         try (Keycloak keycloak = new Keycloak(directory.resolve("keycloak"), certificates)) {

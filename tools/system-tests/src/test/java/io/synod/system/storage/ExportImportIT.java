@@ -31,7 +31,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("a million appends keep both cores busy")
 class ExportImportIT {
 
-    private static final String PAGE = "export-import.md";
+    private static final String PAGE = "operate/export-import.md";
     private static final int EVENTS = 1_000_000;
     /** More than the 262,144 idempotency keys that a log remembers. */
     private static final int KILLED_AFTER = 300_000;

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
-/** The data of released versions opens whole. {@code docs/upgrading.md} lists the formats, and each has a fixture. */
+/**
+ * The data of released versions opens whole. {@code docs/operate/upgrading.md} lists the formats, and each has a
+ * fixture.
+ */
 @Tag(Tags.STORAGE)
 @Isolated("its ports are fixed")
 class ReleasedDataIT {

@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 
-/** Begins new logs on embedded members, by the steps of {@code docs/recovery.md} and {@code docs/backup.md}. */
+/**
+ * Begins new logs on embedded members, by the steps of {@code docs/operate/recovery.md} and {@code
+ * docs/operate/backup.md}.
+ */
 final class NewLogsByHand implements NewLogProcedures {
 
     private final Hosts hosts;

@@ -7,8 +7,8 @@ import io.synod.torture.cluster.Hosts;
 import java.util.List;
 
 /**
- * Takes the disks or the host of one member away, and repairs the cluster as {@code docs/repair.md} and
- * {@code docs/members.md} say. Other faults go on meanwhile, so a command that fails is run again.
+ * Takes the disks or the host of one member away, and repairs the cluster as {@code docs/operate/repair.md} and
+ * {@code docs/operate/members.md} say. Other faults go on meanwhile, so a command that fails is run again.
  */
 final class Repairs {
 

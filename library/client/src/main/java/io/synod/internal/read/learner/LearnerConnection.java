@@ -53,7 +53,7 @@ final class LearnerConnection implements LearnerCalls.Subscription {
     /**
      * Connects to a learner.
      *
-     * @param query what to read, as {@code docs/applications.md} has it
+     * @param query what to read, as {@code docs/build/applications.md} has it
      * @throws LearnerException if there is no connection
      */
     static LearnerConnection open(ServiceCalls calls, PeerAddress learner, String query, AtomicLong learnerHeardNanos)

@@ -17,7 +17,7 @@ public record SubscriptionEnd(Kind kind, String reason) {
     /** A reason has 123 bytes at most (RFC 6455, 5.5). */
     private static final int REASON_CHARS_MAX = 120;
 
-    /** Each has its close code, which {@code docs/applications.md} lists. */
+    /** Each has its close code, which {@code docs/build/applications.md} lists. */
     public enum Kind {
         /** The client closed the connection, or lost it. */
         DISCONNECTED(1_000, ""),

@@ -37,7 +37,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Notes, stamps and snapshots have the bytes of {@code docs/wire-format.md}, and level 4 can do without them. */
+/**
+ * Notes, stamps and snapshots have the bytes of {@code docs/internals/wire-format.md}, and level 4 can do without them.
+ */
 class OwnershipBytesTests {
 
     private static final String EPOCH_7 = "0000000000000007";

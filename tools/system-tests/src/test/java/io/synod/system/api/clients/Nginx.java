@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** An nginx with the block of {@code docs/several-machines.md}, and the test's addresses and files. */
+/** An nginx with the block of {@code docs/operate/several-machines.md}, and the test's addresses and files. */
 final class Nginx implements AutoCloseable {
 
     private static final String DEBIANS = "/usr/sbin/nginx";
@@ -47,7 +47,8 @@ final class Nginx implements AutoCloseable {
     Nginx(ProcessCluster cluster, Certificates certificates, Map<String, String> changes) throws IOException {
         Path directory = Files.createTempDirectory(certificates.directory(), "nginx");
         String block = Pattern.compile("(?s)```nginx\n(.*?)```")
-                .matcher(Files.readString(Synod.root().resolve("docs/several-machines.md"))).results().findFirst()
+                .matcher(Files.readString(Synod.root().resolve("docs/operate/several-machines.md"))).results()
+                .findFirst()
                 .orElseThrow().group(1).replace("listen 443", "listen 127.0.0.1:" + port)
                 .replace("/etc/nginx/synod.", certificates.directory() + "/learner-0.");
         for (Map.Entry<String, String> change : changes.entrySet()) {

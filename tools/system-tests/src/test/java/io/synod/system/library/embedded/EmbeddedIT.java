@@ -80,7 +80,7 @@ class EmbeddedIT {
         }
     }
 
-    /** Follows the steps of "Replacing a member's host" in docs/embedding.md. */
+    /** Follows the steps of "Replacing a member's host" in docs/build/embedding.md. */
     @Test
     void aLostMemberIsReplacedAndTheOthersRestartWithEitherList() throws IOException {
         Synod synod = new Synod(directory);

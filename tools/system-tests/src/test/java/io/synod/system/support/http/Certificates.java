@@ -17,13 +17,13 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** An authority and a certificate for 127.0.0.1, made as {@code docs/keys-and-tokens.md} says. */
+/** An authority and a certificate for 127.0.0.1, made as {@code docs/operate/keys-and-tokens.md} says. */
 public record Certificates(Path directory) {
 
     /** Runs the first block of commands of the section on TLS, as it stands there. */
     public static Certificates make(Path directory) throws IOException {
         Path script = Files.writeString(directory.resolve("make"),
-                "set -e\ncd " + directory + "\n" + Manual.blocks("keys-and-tokens.md", "TLS").getFirst());
+                "set -e\ncd " + directory + "\n" + Manual.blocks("operate/keys-and-tokens.md", "TLS").getFirst());
         Commands.Ended ended = Commands.run(Duration.ofSeconds(30), List.of("sh", script.toString()));
         assertThat(ended.exit()).as(ended.output()).isZero();
         return new Certificates(directory);

@@ -23,7 +23,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Makes HTTP calls, and understands their answers as {@code docs/applications.md} describes them. */
+/** Makes HTTP calls, and understands their answers as {@code docs/build/applications.md} describes them. */
 public final class Http {
 
     public static final JsonMapper JSON = JsonMapper.shared();

@@ -3,7 +3,9 @@ package io.synod.torture.door.user;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 
-/** Recognises the values that the library submits for objects, by the layout in {@code docs/wire-format.md}. */
+/**
+ * Recognises the values that the library submits for objects, by the layout in {@code docs/internals/wire-format.md}.
+ */
 public final class ObjectValues {
 
     /** The values of replicated objects begin like this, in Base64. */
