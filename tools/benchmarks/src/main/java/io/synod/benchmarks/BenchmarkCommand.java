@@ -55,7 +55,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 EmbeddedBenchmark.class, SnapshotsBenchmark.class,
                 StreamsBenchmark.class, ErasureBenchmark.class, ScrubCostBenchmark.class, HealingBenchmark.class,
                 LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class, FloodCostBenchmark.class,
-                ScrapeCostBenchmark.class,
+                FiguresBenchmark.class, ScrapeCostBenchmark.class,
                 KeyCostBenchmark.class, SubscribersBenchmark.class, StalledSubscriberBenchmark.class,
                 RecoverBenchmark.class, StoreRecoveryBenchmark.class, StoreReadsBenchmark.class, SealsBenchmark.class,
                 ScaleBenchmark.class, StallsBenchmark.class, IdleBenchmark.class
