@@ -54,7 +54,7 @@ class UrlConfigurationTests {
     private static final String FORMER = SECRET + "-former";
     private static final Duration SOON = Duration.ofSeconds(30);
 
-    /** The limited token has the rights that {@code docs/build/spring.md} lists. */
+    /** The limited token has the rights that {@code docs/reference/spring-starter.md} lists. */
     private static final String LASTING = entry("full", FULL, "") + entry("limited", LIMITED,
             " write:lock:spring-locks write:object:spring-metadata write:stream:orders write:consumer:billing");
 
