@@ -1,4 +1,4 @@
-# What an operator should be woken for. What each alert means and what to do is in docs/operate/monitoring.md, under its name; the
+# What an operator should be woken for. What each alert means and what to do is in docs/reference/alerts.md, under its name; the
 # unit tests are in ../tests (promtool test rules). What is summed is summed by the label "cluster", which targets need only where
 # several clusters are scraped.
 groups:

@@ -107,11 +107,11 @@ class MonitoringIT {
 
         String tests =
                 read(PROMETHEUS.resolve("tests/synod_test.yml")) + read(PROMETHEUS.resolve("tests/days_test.yml"));
-        String monitoring = read(Path.of("docs/operate/monitoring.md"));
+        String page = read(Path.of("docs/reference/alerts.md"));
         for (String alert : found(ALERT, read(PROMETHEUS.resolve("rules/synod.yml")))) {
             assertThat(tests).contains("alertname: " + alert + "\n        exp_alerts:\n");
             assertThat(tests).contains("alertname: " + alert + "\n        exp_alerts: []");
-            assertThat(monitoring).contains("### `" + alert + "`\n");
+            assertThat(page).contains("### `" + alert + "`\n");
         }
     }
 
@@ -163,7 +163,7 @@ class MonitoringIT {
         }
     }
 
-    /** The page on monitoring lists the metrics of the project: all of them, and no other. */
+    /** The reference lists the metrics of the project: all of them, and no other. */
     private static void everyMetricIsDocumented(PrometheusApi api) throws IOException {
         Set<String> exposed = new TreeSet<>();
         for (JsonNode name : api.data("/api/v1/label/__name__/values")) {
@@ -171,7 +171,7 @@ class MonitoringIT {
                 exposed.add(name.asString().replaceFirst("_seconds_(bucket|count|sum|max)$", "_seconds"));
             }
         }
-        String page = read(Path.of("docs/operate/monitoring.md"));
+        String page = read(Path.of("docs/reference/metrics.md"));
         Set<String> documented = new TreeSet<>(found(Pattern.compile("(?m)^\\| `(paxos_\\w+)"), page));
         assertThat(documented).isEqualTo(exposed);
     }
