@@ -21,8 +21,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The data of released versions opens whole. {@code docs/operate/upgrading.md} lists the formats, and each has a
- * fixture.
+ * The data of released versions opens whole. {@code docs/reference/older-versions.md} lists the formats, and each has
+ * a fixture.
  */
 @Tag(Tags.STORAGE)
 @Isolated("its ports are fixed")
