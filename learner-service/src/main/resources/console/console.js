@@ -150,7 +150,7 @@ function tables(cluster) {
   const shares = cluster.members.flatMap((m) => (m.view?.sharing ?? []).flatMap((pool) => pool.holders
     .filter((holder) => holder.refused || holder.held > Math.max(1, pool.limit / 100))
     .map((holder) => ({ ...m, role: pool, holder }))));
-  table('sharing', ['', 'token', 'resource', 'holds', 'all use', 'limit'], shares, ({ node, role: pool, holder }) => {
+  table('sharing', ['', 'token', 'resource', 'holds', 'all tokens hold', 'limit for all'], shares, ({ node, role: pool, holder }) => {
     const amount = pool.resource.endsWith('_bytes') ? size : count;
     return {
       cells: [node, holder.token, pool.unit,
