@@ -31,6 +31,9 @@ final class Ownership {
     /** The last move forwards that has failed for lack of the epoch. Only its question needs it, and no snapshot. */
     AtomicAppend.@Nullable Move refused;
 
+    /** The last move without an epoch that has failed, whatever else its append had. No snapshot has it. */
+    AtomicAppend.@Nullable Move attempted;
+
     /** Whether a failed move has ended the last epoch. That only delays claims, so no snapshot has it. */
     boolean awaitsReset;
 

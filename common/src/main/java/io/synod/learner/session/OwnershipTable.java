@@ -63,6 +63,12 @@ public final class OwnershipTable {
         return entry != null && move.equals(entry.refused);
     }
 
+    /** Returns whether a writer has tried a move without an epoch since its consumer was last moved or claimed. */
+    public boolean hasSeenFail(AtomicAppend.Move move) {
+        Ownership entry = entries.get(move.consumer());
+        return entry != null && move.equals(entry.attempted);
+    }
+
     /** Returns whether a failed move has ended the consumer's last epoch. */
     boolean awaitsReset(String consumer) {
         Ownership entry = entries.get(consumer);
@@ -98,6 +104,7 @@ public final class OwnershipTable {
             Ownership entry = move.hasEpoch() ? entryOf(move.consumer(), move.from()) : entries.get(move.consumer());
             if (entry != null && (move.hasEpoch() || !move.from().equals(move.to()))) {
                 entry.refused = move.from().equals(move.to()) ? entry.refused : null;
+                entry.attempted = null;
                 entry.position = move.to();
                 entry.fence = move.toEpoch();
                 if (!move.hasEpoch() && command == null) {
@@ -172,6 +179,9 @@ public final class OwnershipTable {
                 changes++;
             } else if (entry != null && mayYield(entry, move, append)) {
                 entry.refused = move;
+            }
+            if (entry != null && !move.hasEpoch()) {
+                entry.attempted = move;
             }
         }
     }

@@ -194,7 +194,7 @@ public final class StreamChecks {
     private boolean mayTakeFenceOff(AtomicAppend.Move move, Rights rights) throws InterruptedException {
         ConsumerState state = consumers.see(move.consumer()).state();
         return state.fence() != 0 && (rights.mayChangeConsumer(move.consumer()) || !state.isOwnedAt(state.epoch())
-                || consumerCalls.wasRefused(move));
+                || consumerCalls.wasAttempted(move));
     }
 
     /** A move from nowhere to nowhere is how a client asks for a position, and that question gets the true one. */

@@ -113,8 +113,16 @@ public final class ConsumerCalls {
     }
 
     /** Returns whether the log has refused a move for want of its consumer's epoch. */
-    public boolean wasRefused(AtomicAppend.Move move) throws InterruptedException {
+    private boolean wasRefused(AtomicAppend.Move move) throws InterruptedException {
         return consumers.ask(state -> hasRefused(move, state));
+    }
+
+    /** Returns whether the log has a failed append with a move, which shows that a writer has made that move. */
+    public boolean wasAttempted(AtomicAppend.Move move) throws InterruptedException {
+        return consumers.ask(state -> {
+            StreamTable streams = state.sessions().streams();
+            return streams != null && streams.ownerships().hasSeenFail(move) || hasRefused(move, state);
+        });
     }
 
     private static boolean hasRefused(AtomicAppend.Move move, LogState log) {

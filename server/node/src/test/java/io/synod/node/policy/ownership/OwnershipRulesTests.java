@@ -11,15 +11,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.learner.session.ConsumerState;
 import io.synod.learner.session.OwnershipTable;
 import io.synod.learner.state.LogState;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.AtomicAppend.Move;
 import io.synod.protocol.stream.ConsumerCommand;
 import io.synod.protocol.stream.ConsumerFault;
+import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamLimits;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -116,6 +119,23 @@ class OwnershipRulesTests {
 
         assertThat(log.run(OwnerCalls.renew(epoch, null))).isEqualTo(Refusal.FENCED);
         assertThat(log.move(at(1), 0)).isTrue();
+    }
+
+    @Test
+    void w2AFailedResultShowsThatAWriterWantsTheFenceOffButMakesNoOwnerYield() {
+        long epoch = log.claim("a");
+        AtomicAppend.Move move = new AtomicAppend.Move(log.seen().name(), NOWHERE, at(1));
+        var owners = Objects.requireNonNull(log.state.sessions().streams()).ownerships();
+        assertThat(owners.hasSeenFail(move)).isFalse();
+
+        assertThat(log.decide(AtomicAppend.of(false,
+                List.of(new AtomicAppend.Value(new Labels(List.of("results"), Map.of()), Bytes.EMPTY)), List.of(move),
+                List.of()))).isFalse();
+
+        assertThat(owners.hasSeenFail(move)).isTrue();
+        assertThat(owners.hasRefused(move)).isFalse();
+        assertThat(log.move(at(2), epoch)).isTrue();
+        assertThat(owners.hasSeenFail(move)).isFalse();
     }
 
     @Test
