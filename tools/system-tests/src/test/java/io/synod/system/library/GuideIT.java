@@ -17,23 +17,29 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The programs of the guide and the README, compiled and run by a real Java 21 with what one dependency brings. */
+/** The programs of the guide and the README, compiled and run by a real Java 21 as those pages say. */
 @Tag(Tags.LIBRARY)
 class GuideIT {
 
+    private static final String README = "README.md";
+    private static final String GUIDE = "docs/start/guide.md";
+
     /** Returns the source of the class {@code Ledger}, changed as the guide says for a log without a server. */
     static String program() throws IOException {
-        return "import io.synod.embedded.EmbeddedSynod;\nimport java.nio.file.Path;\n" + programByUrl()
-                .replace(inGuide("(Synod\\.connect.*?);"), inGuide("```java\\n(EmbeddedSynod\\.open.*?)\\n"));
+        return "import io.synod.embedded.EmbeddedSynod;\nimport java.nio.file.Path;\n" + source(GUIDE, "Ledger")
+                .replace(inGuide("(Synod\\.connect\\S*);"), inGuide("```java\\n(EmbeddedSynod\\.open.*?)\\n"));
     }
 
-    private static String programByUrl() throws IOException {
-        return inGuide("```java\\n(.*?)```");
+    private static String source(String page, String name) throws IOException {
+        return in(page, "```java\\n([^`]*public class " + name + " .*?)```");
     }
 
     private static String inGuide(String pattern) throws IOException {
-        Matcher found = Pattern.compile(pattern, Pattern.DOTALL)
-                .matcher(Files.readString(Synod.root().resolve("docs/start/guide.md")));
+        return in(GUIDE, pattern);
+    }
+
+    private static String in(String page, String pattern) throws IOException {
+        Matcher found = Pattern.compile(pattern, Pattern.DOTALL).matcher(Files.readString(Synod.root().resolve(page)));
         assertThat(found.find()).as(pattern).isTrue();
         return found.group(1);
     }
@@ -52,47 +58,28 @@ class GuideIT {
     }
 
     @Test
-    void itsAggregateDecidesOnTheEventsOfEarlierRuns(@TempDir Path directory) throws Exception {
-        Files.writeString(directory.resolve("Ledger.java"), program().replaceFirst("System.out.println.*",
-                Matcher.quoteReplacement(inGuide("(var wallets.*?)```"))));
-        for (String cents : List.of("500\n", "200\n")) {
-            assertThat(run(directory, Program.java21(GuideIT.class), "-cp", Program.libraries() + "/*", "Ledger.java"))
-                    .isEqualTo(cents);
+    void theFirstPathWorksAsTyped(@TempDir Path directory) throws Exception {
+        Path java = Path.of(Program.java21(GuideIT.class));
+        for (String name : List.of("synod", "deploy")) {
+            Files.createSymbolicLink(directory.resolve(name), Synod.root().resolve(name));
         }
-    }
+        Files.writeString(directory.resolve("Wallet.java"), source(README, "Wallet"));
+        Files.writeString(directory.resolve("Statement.java"), source(GUIDE, "Statement"));
+        String terminal = "PATH='" + java.getParent() + "':$PATH\n" + in(README, "(export SYNOD_URL.*?\\n)")
+                + in(README, "(export CLASSPATH.*?\\n)");
 
-    @Test
-    void theExamplesOfTheReadmeRun(@TempDir Path directory) throws Exception {
-        List<String> examples = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Synod.root().resolve("README.md"))).results().map(block -> block.group(1))
-                .toList();
-        assertThat(examples).hasSize(2);
-        String[] object = examples.getFirst().split("\n\n", 2);
-        Files.writeString(directory.resolve("Readme.java"), """
-                import io.synod.*;
-                import io.synod.embedded.EmbeddedSynod;
-                import java.nio.file.Path;
-                import java.util.TreeMap;
+        try (ProcessCluster _ = ProcessCluster.up(directory)) {
+            String printed = run(directory, "sh", "-ec", terminal + in(README, "(java Wallet.*?)```"));
+            assertThat(printed.lines()).map(line -> line.replaceFirst("^\\d+:\\d+\t", "")).containsExactly(
+                    in(README, "# (refused.*?)\\n"), in(README, "# (paid.*?)\\n"), "+500", "+500", "-700");
 
-                public class Readme {
-                    %s
-                    %s
-                    public static void main(String[] args) {
-                        {
-                            %s
-                            System.out.println(accounts.read().balance("ann"));
-                            synod.close();
-                        }
-                        for (int run = 0; run < 2; run++) {
-                            %s
-                        }
-                    }
-                }
-                """.formatted(object[0], inGuide("(static class InMemoryAccounts.*?\\n    }\\n)"), object[1],
-                examples.getLast()));
-
-        assertThat(run(directory, Program.java21(GuideIT.class), "-cp", Program.libraries() + "/*", "Readme.java"))
-                .isEqualTo("500\n[booked by ann]\n[booked by ann]\n");
+            try (Program statement =
+                    new Program(directory, List.of("sh", "-ec", terminal + "exec java Statement.java"))) {
+                assertThat(statement.awaitLine("wallet-ann -")).isEqualTo("700");
+                run(directory, "sh", "-ec", inGuide("(\\./synod submit --stream.*?)\\n"));
+                assertThat(statement.awaitLine("wallet-bob ")).isEqualTo("+200");
+            }
+        }
     }
 
     /** The jars of this build take the place of the dependency, because a test installs nothing. */
@@ -108,14 +95,17 @@ class GuideIT {
         }
         Files.writeString(directory.resolve("pom.xml"),
                 inGuide("```xml\\n(.*?)```").replace(inGuide("(<dependency>.*?</dependency>)"), dependencies));
-        Files.writeString(Files.createDirectories(directory.resolve("src/main/java")).resolve("Ledger.java"),
-                programByUrl());
+        Path sources = Files.createDirectories(directory.resolve("src/main/java"));
+        Files.writeString(sources.resolve("Wallet.java"), source(README, "Wallet"));
+        Files.writeString(sources.resolve("Ledger.java"), source(GUIDE, "Ledger"));
         String command = inGuide("(mvn -q compile.*?)\\n") + " -Dexec.classpathScope=compile";
 
         String script = inGuide("(export SYNOD_URL.*?\\n)") + "exec " + command;
         try (ProcessCluster _ = ProcessCluster.up(directory)) {
-            assertThat(run(directory, "sh", "-ec", script)).contains("500");
-            assertThat(run(directory, "sh", "-ec", script)).contains("1000");
+            assertThat(run(directory, "sh", "-ec", script)).contains("refused {wallet-ann=500}");
+            for (String balance : List.of("500", "1000")) {
+                assertThat(run(directory, "sh", "-ec", script.replace("Wallet", "Ledger"))).contains(balance);
+            }
         }
     }
 
