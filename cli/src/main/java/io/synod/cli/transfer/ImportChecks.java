@@ -9,12 +9,14 @@ import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.transfer.ImportInput.Step;
-import io.synod.internal.read.learner.Learners;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,9 @@ final class ImportChecks {
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
 
     private final List<JsonCalls> answering;
-    private final Learners learners;
+    private final Supplier<HeldValues> held;
+    private final ProgressBar bar;
+    private final Set<String> warned = new HashSet<>();
     private final int recorded;
     private final boolean isSeparate;
     private final ImportComparison comparison;
@@ -33,13 +37,30 @@ final class ImportChecks {
 
     /** Takes the arguments of an {@link ImportComparison}, and warns at once if the retention cannot be checked. */
     ImportChecks(ClusterAccess access, int recorded, boolean isSeparate, ProgressBar bar) {
-        this.answering = access.answeringLearners();
-        this.learners = access.learners();
+        this(access.answeringLearners(), () -> HeldValues.at(access.learners()), reportedBytes(access), recorded,
+                isSeparate, bar);
+    }
+
+    ImportChecks(List<JsonCalls> answering, Supplier<HeldValues> held, long reportedBytes, int recorded,
+            boolean isSeparate, ProgressBar bar) {
+        this.answering = answering;
+        this.held = held;
+        this.bar = bar;
         this.recorded = recorded;
         this.isSeparate = isSeparate;
-        this.comparison = new ImportComparison(HeldValues.at(learners), recorded, isSeparate);
+        this.comparison = new ImportComparison(held.get(), recorded, isSeparate, this::warnOnce);
         this.firstBefore = firstRetained(answering);
-        this.room = roomAt(answering, reportedBytes(access), bar);
+        this.room = roomAt(answering, reportedBytes, bar);
+    }
+
+    private void warnOnce(String warning) {
+        if (warned.add(warning)) {
+            bar.line(warning);
+        }
+    }
+
+    boolean isSeparate() {
+        return isSeparate;
     }
 
     private static long reportedBytes(ClusterAccess access) {
@@ -83,21 +104,22 @@ final class ImportChecks {
         }).min();
     }
 
-    /** @throws CommandFailure if retention has no room for what a whole input would add */
-    void requireRoomFor(ImportInput input, ProgressBar bar) throws IOException, InterruptedException {
-        if (room == null) {
-            return;
-        }
-        RetentionRoom trial = room.emptied();
-        ImportComparison rehearsal = new ImportComparison(HeldValues.at(learners), recorded, isSeparate);
-        for (Step step = input.next(); step != null && !trial.isUnlimited(); step = input.next()) {
+    /**
+     * Gives the warnings of a whole input before any of it is written.
+     *
+     * @throws CommandFailure if retention has no room for what the input would add
+     */
+    void rehearse(ImportInput input) throws IOException, InterruptedException {
+        RetentionRoom trial = room == null ? null : room.emptied();
+        ImportComparison rehearsal = new ImportComparison(held.get(), recorded, isSeparate, this::warnOnce);
+        for (Step step = input.next(); step != null; step = input.next()) {
             Step rest = rehearsal.remainderOf(step);
-            if (step.after().values() > recorded) {
+            if (trial != null && step.after().values() > recorded) {
                 trial.add(rest);
             }
             bar.show("measuring", input.values(), ProgressBar.UNKNOWN);
         }
-        String refusal = trial.refusal();
+        String refusal = trial == null ? null : trial.refusal();
         if (refusal != null) {
             throw new CommandFailure(ExitStatus.REFUSED, refusal + "\nnothing was written");
         }

@@ -81,10 +81,13 @@ public final class ImportCommand extends Subcommand {
             int total = regular == null ? UNKNOWN_TOTAL : check(regular, bytesMax, bar);
             try (InputStream in = source == null ? System.in : new FileInputStream(source.toFile())) {
                 ImportInput input = new ImportInput(in, bytesMax);
-                bar.line(importAll(input, regular, access, known, bar, (activity, values) -> bar.show(wordFor(activity),
-                        values, total > 0 ? (double) values / total : ProgressBar.UNKNOWN)));
-                if (regular == null) {
-                    input.warnings().forEach(bar::line);
+                try {
+                    bar.line(importAll(input, regular, access, known, bar, (activity, values) -> bar.show(
+                            wordFor(activity), values, total > 0 ? (double) values / total : ProgressBar.UNKNOWN)));
+                } finally {
+                    if (regular == null) {
+                        input.warnings().forEach(bar::line);
+                    }
                 }
                 if (input.erased() > 0) {
                     bar.line("left out as erased: " + ProgressBar.count(input.erased()));
@@ -143,34 +146,11 @@ public final class ImportCommand extends Subcommand {
             Importer importer = new Importer(targetOf(client),
                     ImportRecord.of(name == null ? "" : name, first.values()), known, listener);
             ImportChecks checks = new ImportChecks(access, importer.stored(), name != null, bar);
-            if (regular != null) {
-                try (InputStream again = new FileInputStream(regular.toFile())) {
-                    checks.requireRoomFor(new ImportInput(again, access.valueBytesMax()), bar);
-                }
+            try (InputStream again = regular == null ? null : new FileInputStream(regular.toFile())) {
+                return new ImportRun(importer, checks).complete(first, input,
+                        again == null ? null : new ImportInput(again, access.valueBytesMax()));
             }
-            try {
-                addAll(first, input, importer, checks);
-            } catch (CommandFailure e) {
-                throw new CommandFailure(e.status(), e.getMessage() + "\nthe log has at least "
-                        + ProgressBar.count(importer.stored()) + " of this import; the same command goes on after them",
-                        e);
-            }
-            return checks.summary(importer.firstInstance());
         }
-    }
-
-    private static void addAll(ImportInput.Step first, ImportInput input, Importer importer, ImportChecks checks)
-            throws IOException, InterruptedException {
-        try {
-            for (ImportInput.Step step = first; step != null; step = input.next()) {
-                importer.add(checks.admit(step));
-            }
-        } catch (ImportInput.BadLineException e) {
-            importer.flush();
-            throw new CommandFailure(ExitStatus.REFUSED, String.valueOf(e.getMessage()), e);
-        }
-        importer.flush();
-        importer.requireNoMoreThan(input.values());
     }
 
     private static Importer.Target targetOf(StreamClient client) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Compares an input with the log: it leaves out the events that the log has from other imports, and counts those that
@@ -20,10 +21,13 @@ import java.util.TreeSet;
 final class ImportComparison {
 
     private static final int STREAMS_NAMED_MAX = 20;
+    private static final String ERASE_AGAIN = ". If the input still has the erased data, erase it again;"
+            + " 'synod erasures' lists all erasures";
 
     private final HeldValues held;
     private final int recorded;
     private final boolean isSeparate;
+    private final Consumer<String> warnings;
     private final Set<String> erasedStreams = new TreeSet<>();
     private int kept;
     private int erased;
@@ -33,14 +37,17 @@ final class ImportComparison {
     private int repeated;
     private int added;
     private boolean isReordered;
+    private boolean hasAddedUnreadable;
 
     /**
      * Begins at the input's first value.
      *
      * @param recorded how many values the import's progress counts
      * @param isSeparate whether the user has asked for all values in addition to those of other imports
+     * @param warnings is told of a risk before the value is written, since an import may never reach its summary
      */
-    ImportComparison(HeldValues held, int recorded, boolean isSeparate) {
+    ImportComparison(HeldValues held, int recorded, boolean isSeparate, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.held = held;
         this.recorded = recorded;
         this.isSeparate = isSeparate;
@@ -98,9 +105,21 @@ final class ImportComparison {
         added++;
         if (finding == Finding.HELD) {
             repeated++;
-        } else if (finding == Finding.MAYBE_ERASED && erasedStreams.size() < STREAMS_NAMED_MAX) {
-            erasedStreams.addAll(labels.streams());
+            warnings.accept("synod: the input adds values although the log has equal ones" + whyRepeated());
+        } else if (finding == Finding.UNREADABLE && !hasAddedUnreadable) {
+            hasAddedUnreadable = true;
+            warnings.accept("synod: the input adds values that cannot be compared with the log, so they may be doubled"
+                    + " or have been erased (" + held.problem() + ")");
+        } else if (finding == Finding.MAYBE_ERASED && erasedStreams.size() < STREAMS_NAMED_MAX
+                && erasedStreams.addAll(labels.streams())) {
+            warnings.accept("synod: the input adds values to streams that may have had an erasure, such as "
+                    + String.join(", ", labels.streams()) + ERASE_AGAIN);
         }
+    }
+
+    private String whyRepeated() {
+        return isSeparate ? ". With --name, an import adds all its values"
+                : ". Only a line with a \"time\" or a header \"id\" is recognized as the same event";
     }
 
     /** Returns an instance before which the summary counts no value of an earlier import. */
@@ -126,15 +145,12 @@ final class ImportComparison {
         note(lines, erased, "erased since they were imported, and not written again: ", "");
         note(lines, dropped, "no longer in the log, and not written again: ",
                 ". Retention drops the oldest values; 'synod retention' shows its limits");
-        note(lines, repeated, "synod: imported although the log had equal ones: ", isSeparate
-                ? ". With --name, an import adds all its values"
-                : ". Only a line with a \"time\" or a header \"id\" is recognized as the same event");
+        note(lines, repeated, "synod: imported although the log had equal ones: ", whyRepeated());
         note(lines, unreadable, "synod: not compared with the log, so possibly doubled or dropped: ",
                 " (" + held.problem() + ")");
         if (!erasedStreams.isEmpty()) {
             lines.add("synod: values were added to streams that may have had an erasure, such as "
-                    + String.join(", ", erasedStreams) + ". If the input still has the erased data, erase it again;"
-                    + " 'synod erasures' lists all erasures");
+                    + String.join(", ", erasedStreams) + ERASE_AGAIN);
         }
         String summary = String.join("\n", lines);
         if (dropped > 0) {

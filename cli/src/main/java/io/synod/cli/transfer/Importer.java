@@ -27,7 +27,6 @@ final class Importer {
     private static final long WINDOW_BYTES_MAX = 8L << 20;
     /** How often in a row the same step may fail before the import ends. */
     private static final int FAILURES_MAX = 3;
-    private static final String ANOTHER_NAME = ". To import all its values in addition, give it another name by --name";
 
     /** The log that takes the values. */
     interface Target {
@@ -68,6 +67,7 @@ final class Importer {
 
     private final Target target;
     private final ImportRecord record;
+    private final String name;
     private final Listener listener;
     private final ArrayDeque<Step> unsent = new ArrayDeque<>();
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
@@ -75,6 +75,8 @@ final class Importer {
     /** It begins at one, and again after a failure, since every append behind a refused one is refused too. */
     private int window = 1;
     private int failures;
+    private boolean isNamed;
+    private boolean hasOtherInput;
     /** What the log is known to have. */
     private ImportProgress stored;
     private long firstInstance = Long.MAX_VALUE;
@@ -89,28 +91,32 @@ final class Importer {
         this.target = target;
         this.record = record;
         this.listener = listener;
-        claim(name);
+        this.name = name;
+        this.isNamed = holderOfName().equals(record.id());
         this.stored = progressOf(record);
     }
 
-    private void claim(String name) throws InterruptedException {
-        String consumer = PseudoConsumers.ofImportName(name);
-        for (int attempt = 1;; attempt++) {
-            LogPosition known = target.positionsOf(List.of(consumer)).getFirst();
-            if (known.equals(record.id())) {
-                return;
-            }
-            if (!known.isNowhere() && progressOf(new ImportRecord(known.index())).values() > 0) {
-                throw new CommandFailure(ExitStatus.REFUSED, "the input begins with another value than the earlier"
-                        + " import named '" + name + "', so nothing was written. A file of another name gets only its"
-                        + " new events imported" + ANOTHER_NAME);
-            }
-            AppendOutcome outcome = target.submit(AtomicAppend.of(false, List.of(),
-                    List.of(new AtomicAppend.Move(consumer, known, record.id())), List.of())).outcome();
-            if (isDecided(outcome)) {
-                return;
-            }
-            if (attempt == FAILURES_MAX) {
+    /** Returns the id that the name stands for. Throws if that is another import, and it has written values. */
+    private LogPosition holderOfName() throws InterruptedException {
+        LogPosition known = target.positionsOf(List.of(PseudoConsumers.ofImportName(name))).getFirst();
+        if (!known.equals(record.id()) && !known.isNowhere()
+                && progressOf(new ImportRecord(known.index())).values() > 0) {
+            throw new CommandFailure(ExitStatus.REFUSED, "the input begins with another value than the earlier"
+                    + " import named '" + name + "', so nothing was written. A file of another name gets only its"
+                    + " new events imported. To import all its values in addition, give it another name by --name");
+        }
+        return known;
+    }
+
+    /** The name is taken only once the input has matched the record, so a refused input leaves none behind. */
+    private void claimName() throws InterruptedException {
+        for (int attempt = 1; !isNamed; attempt++) {
+            AtomicAppend.Move move = new AtomicAppend.Move(PseudoConsumers.ofImportName(name), holderOfName(),
+                    record.id());
+            AppendOutcome outcome = target.submit(AtomicAppend.of(false, List.of(), List.of(move), List.of()))
+                    .outcome();
+            isNamed = isDecided(outcome) || holderOfName().equals(record.id());
+            if (!isNamed && attempt == FAILURES_MAX) {
                 throw StreamClient.failureOf(outcome);
             }
         }
@@ -148,13 +154,39 @@ final class Importer {
         }
     }
 
-    /** @throws CommandFailure if the log has more values of this import than the whole input has */
-    void requireNoMoreThan(int values) {
+    /**
+     * Ends the import of a whole input of so many values.
+     *
+     * @throws CommandFailure as {@link #add} does, or if the log has more values of this import
+     */
+    void finish(int values) throws InterruptedException {
+        flush();
         if (stored.values() > values) {
-            throw new CommandFailure(ExitStatus.REFUSED, "the input has " + ProgressBar.count(values)
+            throw refuseOtherInput("the input has " + ProgressBar.count(values)
                     + ", but an earlier import that began with the same value has written "
-                    + ProgressBar.count(stored.values()) + ". The input is cut off or has changed" + ANOTHER_NAME);
+                    + ProgressBar.count(stored.values()) + ". The input is cut off or has changed");
         }
+        claimName();
+    }
+
+    private CommandFailure refuseOtherInput(String why) {
+        hasOtherInput = true;
+        return new CommandFailure(ExitStatus.REFUSED, why);
+    }
+
+    /** Says how to go on after a failure, given whether the user has named the import. */
+    String advice(boolean isSeparate) {
+        if (!hasOtherInput) {
+            return "the log has at least " + ProgressBar.count(stored.values())
+                    + " of this import; the same command goes on after them";
+        }
+        String delete = "\n  synod consumers delete ";
+        return "if the change is meant, as in a dump without an erased stream, "
+                + (isSeparate ? "run the command without --name"
+                        : "delete the earlier import's progress, and run the command again:" + delete
+                                + String.join(delete, record.consumers()))
+                + "\nthe import then passes over each event that the log has, if its line has a \"time\" or a header"
+                + " \"id\". It writes all other lines, also those of changed, erased or dropped events";
     }
 
     private void sendAll() throws InterruptedException {
@@ -164,6 +196,7 @@ final class Importer {
                 unsent.removeFirst();
                 listener.reached(Activity.SKIPPING, step.after().values());
             } else if (sent.isEmpty() || (sent.size() < window && sentBytes + step.bytes() <= WINDOW_BYTES_MAX)) {
+                claimName();
                 sent.addLast(new Sent(unsent.removeFirst(), target.submit(record.appendOf(step))));
                 sentBytes += step.bytes();
             } else {
@@ -180,9 +213,9 @@ final class Importer {
         if (stored.equals(step.before())) {
             return false;
         }
-        throw new CommandFailure(ExitStatus.REFUSED, "the input has changed: up to line " + step.line()
+        throw refuseOtherInput("the input has changed: up to line " + step.line()
                 + ", it differs from the " + ProgressBar.count(stored.values())
-                + " that an earlier import has written" + ANOTHER_NAME);
+                + " that an earlier import has written");
     }
 
     private void settleOldest() throws InterruptedException {

@@ -32,11 +32,6 @@ final class RetentionRoom {
         return new RetentionRoom(status, heldBytes);
     }
 
-    /** Returns whether any number of further steps fits. */
-    boolean isUnlimited() {
-        return bytesMax() == Long.MAX_VALUE;
-    }
-
     private long bytesMax() {
         return Objects.requireNonNullElse(limits.bytes(), Long.MAX_VALUE);
     }

@@ -46,7 +46,7 @@ class ImportComparisonTests {
     }
 
     private String run(String lines, int recorded, boolean isSeparate) throws Exception {
-        ImportComparison comparison = new ImportComparison(new HeldValues(this::read), recorded, isSeparate);
+        ImportComparison comparison = new ImportComparison(new HeldValues(this::read), recorded, isSeparate, _ -> {});
         ImportInput input = inputOf(lines);
         for (ImportInput.Step step = input.next(); step != null; step = input.next()) {
             ImportInput.Step rest = comparison.remainderOf(step);

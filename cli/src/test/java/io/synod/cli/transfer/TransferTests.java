@@ -35,7 +35,7 @@ class TransferTests {
 
     private static final int BYTES_MAX = 8_192;
 
-    private static final class Log implements Importer.Target {
+    static final class Log implements Importer.Target {
         final Map<String, LogPosition> consumers = new HashMap<>();
         final List<AtomicAppend> appends = new ArrayList<>();
         /** Of every so many appends, the first is refused, and the outcome of a later one is lost. */
@@ -88,8 +88,7 @@ class TransferTests {
         for (ImportInput.Step step : steps) {
             importer.add(step);
         }
-        importer.flush();
-        importer.requireNoMoreThan(steps.getLast().after().values());
+        importer.finish(steps.getLast().after().values());
     }
 
     private String export() throws IOException {
