@@ -136,10 +136,11 @@ public final class AccessOption {
         return name == null ? null : Path.of(name);
     }
 
-    /** Returns the text of the variable; null if it is not set, or if an option selects the cluster. */
+    /** Returns the text of the variable; null if it is not set, names the local cluster, or yields to an option. */
     private static @Nullable String variableFor(ParseResult parsed) {
-        return SELECT_A_CLUSTER.stream().anyMatch(parsed::hasMatchedOption) ? null
-                : ClusterOption.environment(VARIABLE);
+        String variable = ClusterOption.environment(VARIABLE);
+        return variable == null || SELECT_A_CLUSTER.stream().anyMatch(parsed::hasMatchedOption)
+                || ClusterOption.isOfLocalCluster(variable) ? null : variable;
     }
 
     /** Returns whether a command works on a cluster, and takes no connection string for that. */

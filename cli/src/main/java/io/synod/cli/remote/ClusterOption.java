@@ -6,6 +6,7 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PaxosProperties;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,6 +177,16 @@ public final class ClusterOption {
         }
         Path here = defaultDirectory().resolve(FILE);
         return Files.exists(here) ? here.toString() : null;
+    }
+
+    /** Returns whether a connection string is that of the local cluster, which a command takes without an option. */
+    static boolean isOfLocalCluster(String url) {
+        try {
+            return environment(VARIABLE) == null && Files.exists(defaultDirectory().resolve(FILE))
+                    && Files.readString(defaultDirectory().resolve("url")).strip().equals(url.strip());
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** Returns the text of an environment variable; null if it is blank or not set. */

@@ -73,6 +73,7 @@ class GuideIT {
             assertThat(printed.lines()).map(line -> line.replaceFirst("^\\d+:\\d+\t", "")).containsExactly(
                     in(README, "# (refused.*?)\\n"), in(README, "# (paid.*?)\\n"), "+500", "+500", "-700");
 
+            assertThat(run(directory, "sh", "-ec", terminal + "./synod tail 2>&1")).doesNotContain("SYNOD_URL");
             try (Program statement =
                     new Program(directory, List.of("sh", "-ec", terminal + "exec java Statement.java"))) {
                 assertThat(statement.awaitLine("wallet-ann -")).isEqualTo("700");
