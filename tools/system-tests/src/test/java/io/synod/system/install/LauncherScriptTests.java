@@ -2,7 +2,6 @@ package io.synod.system.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.cli.SynodCommand;
 import io.synod.system.support.Await;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

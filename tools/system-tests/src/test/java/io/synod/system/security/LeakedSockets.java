@@ -2,16 +2,12 @@ package io.synod.system.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.Version;
-import io.synod.torture.client.Connection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.Key;
 import java.util.ArrayList;
 import java.util.List;
 
