@@ -46,6 +46,9 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(60)
 class GuardedLearnerTests {
 
+    /** These calls write nothing, and a reader may make them. */
+    private static final Set<String> READERS_POSTS =
+            Set.of("POST /api/tickets", "POST /peer/streams", "POST /peer/keys", "POST /peer/token");
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final JsonMapper JSON = new JsonMapper();
     private static final String READER = "r".repeat(43);
@@ -118,7 +121,7 @@ class GuardedLearnerTests {
         int writes = 0;
         for (String call : calls()) {
             String[] parts = call.split(" ");
-            if (!parts[0].equals("GET") && !call.equals("POST /api/tickets") && !call.equals("POST /peer/streams")) {
+            if (!parts[0].equals("GET") && !READERS_POSTS.contains(call)) {
                 writes++;
                 boolean submit = call.equals("POST /api/values") || call.equals("POST /api/appends")
                         || call.startsWith("POST /api/consumers/");

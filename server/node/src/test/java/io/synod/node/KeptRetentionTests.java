@@ -13,6 +13,7 @@ import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.learner.call.RetentionCalls;
 import io.synod.node.newlog.NewLog;
 import io.synod.node.newlog.NewLogs;
+import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,6 +77,9 @@ class KeptRetentionTests {
         String limits = "age=30d,bytes=2GB,instances=10000000";
         try (InProcessCluster cluster = cluster("learner.retention.age=30d")) {
             cluster.submit(1);
+            // The learner reports its configured limits even before its own copy of the log has them.
+            until(() -> cluster.node(FIRST).learner().consumers()
+                    .ask(state -> !state.retention().policy().limits().equals(ChosenLimits.NONE)));
             awaitLimits(cluster, FIRST, limits);
             cluster.stop(FIRST);
             Files.writeString(note(FIRST), "age=3d");

@@ -41,6 +41,9 @@ import tools.jackson.databind.JsonNode;
 @Isolated("wrong tokens are counted over time")
 class HttpGuardIT {
 
+    /** These calls write nothing, and a reader may make them. */
+    private static final Set<String> READERS_POSTS =
+            Set.of("POST /api/tickets", "POST /peer/streams", "POST /peer/keys", "POST /peer/token");
     private static final List<String> SERVICES =
             List.of("acceptor-0", "proposer-0", "learner-0", "client-0", "replica-0");
     private static final Set<String> OPEN = Set.of("GET /actuator/health", "GET /actuator/info",
@@ -149,7 +152,7 @@ class HttpGuardIT {
         for (String service : SERVICES) {
             for (String call : calls(service)) {
                 String[] parts = call.split(" ");
-                if (parts[0].equals("GET") || call.equals("POST /api/tickets") || call.equals("POST /peer/streams")) {
+                if (parts[0].equals("GET") || READERS_POSTS.contains(call)) {
                     continue;
                 }
                 seen.add(call);
