@@ -4,6 +4,7 @@ import static io.synod.service.replica.GuardedReplica.OPS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
+import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.synod.answer.JsonDoc;
@@ -399,9 +400,7 @@ class LimitedTokenTests {
         Door check = new Door(calls().stream().filter(call -> call.id().equals("checkAppend")).findAny().orElseThrow(),
                 replica.servicePort, false);
         for (String token : List.of("watcher", "auditor", OWNER)) {
-            while (succeed(OWNER, "GET /api/consumers/state?name=secret-late", "").hasNonNull("owner")) {
-                Thread.sleep(50);
-            }
+            await().until(() -> !succeed(OWNER, "GET /api/consumers/state?name=secret-late", "").hasNonNull("owner"));
             assertThat(check.send(token, "", question).status()).isEqualTo(200);
             assertThat(replica.send(replica.servicePort, OWNER, "POST /api/consumers/renew", json(renewal)).status())
                     .as(token).isEqualTo(token.equals(OWNER) ? 409 : 200);

@@ -22,26 +22,34 @@ import java.net.SocketException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * One token leaks each shared resource until it is refused, and another team goes on. The cluster is one replica with
- * the default heap, so that team cannot escape to another.
+ * One token leaks each shared resource until it is refused, and another team goes on. The replicas have the default
+ * heap. Where one replica is enough for a leak, there is no second one to which that team could escape.
  */
 @Tag(Tags.SECURITY)
 @Isolated("the leaks keep both cores busy")
@@ -49,6 +57,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 class LeakingTokenIT {
 
     private static final String REPLICA = "replica-0";
+    private static final String SECOND_REPLICA = "replica-1";
+    private static final String LARGE = "x".repeat(400_000);
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String LINES = "Accept: application/x-ndjson\r\n";
     private static final String MEGABYTE = "Content-Length: 1000000\r\n";
@@ -65,8 +75,28 @@ class LeakingTokenIT {
     }
 
     @Test
-    void anotherTeamGoesOnWhileOneTokenLeaksEachResource(@TempDir Path home) throws Exception {
-        try (http; ProcessCluster started = ProcessCluster.up(home, "--replicas", "1", "--tokens")) {
+    void anotherTeamGoesOnWhileOneTokenLeaksEachResource(@TempDir Path home) throws Throwable {
+        leakBesideTheShop(home, 1, () -> {
+            leakConnections();
+            leakParkedValues();
+            leakConsumersAndSubscriptions();
+            leakObjects();
+            leakMemory();
+        });
+    }
+
+    /** Writes pile up only while nothing is decided, so this cluster has a second replica that can be halted. */
+    @Test
+    void anotherTeamGoesOnWhileOneTokenPilesUpUndecidedWrites(@TempDir Path home) throws Throwable {
+        leakBesideTheShop(home, 2, () -> {
+            pileUpSubmittedValues();
+            pileUpRelayedValues();
+            pileUpErasures();
+        });
+    }
+
+    private void leakBesideTheShop(Path home, int replicas, Executable leaks) throws Throwable {
+        try (http; ProcessCluster started = ProcessCluster.up(home, "--replicas", "" + replicas, "--tokens")) {
             cluster = started;
             port = cluster.httpPort(REPLICA);
             addTeam("games");
@@ -77,16 +107,83 @@ class LeakingTokenIT {
                 orders = shop.log(Codec.TEXT);
                 lease = locks.acquire("leader");
                 Thread.ofPlatform().daemon().start(() -> mail.forEach(entry -> consumed.add(entry.value())));
-                leakConnections();
-                leakParkedValues();
-                leakConsumersAndSubscriptions();
-                leakObjects();
-                leakMemory();
+                leaks.execute();
             }
             assertThat(cluster.synod().run("status").requireOk().out()).contains("A token has used up its share.",
                     "'games' has used up its share");
             assertThat(cluster.log(REPLICA)).contains("the token of games holds").doesNotContain("token of shop",
                     "OutOfMemoryError");
+        }
+    }
+
+    private void pileUpSubmittedValues() throws Exception {
+        WebSocket socket = http.newWebSocketBuilder().header("Authorization", "Bearer " + secretOf("games"))
+                .buildAsync(URI.create("ws://127.0.0.1:" + port + "/ws/submit"), new WebSocket.Listener() {}).join();
+        try {
+            String frame = "{\"number\":%d,\"streams\":[\"games-large\"],\"values\":[\"%s\"]}";
+            pileUp("submitted_bytes", 1, i -> socket.sendText(frame.formatted(i + 1, LARGE), true).join());
+        } finally {
+            socket.abort();
+        }
+    }
+
+    private void pileUpRelayedValues() throws Exception {
+        // One session may have less under way than its token's share.
+        List<Synod> sessions = Stream.generate(() -> connect("games")).limit(8).toList();
+        try {
+            List<Log<String>> logs = sessions.stream().map(session -> session.log(Codec.TEXT)).toList();
+            logs.forEach(log -> log.append(Append.of("opens the session").to("games-large")).join());
+            pileUp("relayed_bytes", 128,
+                    i -> logs.get(i % logs.size()).append(Append.of(LARGE).to("games-large")).join());
+        } finally {
+            sessions.forEach(Synod::close);
+        }
+    }
+
+    private void pileUpErasures() throws Exception {
+        pileUp("erasures", 300, _ -> {
+            if (call("games", "/api/erasures", "{'stream':'games-gone'}").status() == 429) {
+                // The answer asks for a pause before the next attempt.
+                Thread.sleep(1_000);
+            }
+        });
+        assertThat(metric("refused_total", "erasures")).isPositive();
+    }
+
+    /** Lets writers fill the token's share while nothing is decided. They write on while the other team is tried. */
+    private void pileUp(String resource, int writers, Step write) throws Exception {
+        double limit = metric("limit", resource);
+        AtomicInteger numbers = new AtomicInteger();
+        AtomicBoolean isOver = new AtomicBoolean();
+        Callable<Boolean> writer = () -> {
+            while (!isOver.get()) {
+                write.take(numbers.getAndIncrement());
+            }
+            return true;
+        };
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            cluster.signal(SECOND_REPLICA, "STOP");
+            List<Future<Boolean>> running = Stream.generate(() -> threads.submit(writer)).limit(writers).toList();
+            try {
+                awaitShareAndResume(resource, limit);
+                assertShopGoesOn();
+                call("shop", "/api/erasures", "{'stream':'shop-gone'}").requireStatus(200);
+            } finally {
+                isOver.set(true);
+            }
+            assertThat(running).allSatisfy(one -> assertThat(one).succeedsWithin(SOON));
+        }
+    }
+
+    private void awaitShareAndResume(String resource, double limit) {
+        try {
+            Await.until("the token has its share of " + resource, SOON, () -> metric("used", resource) > 0.7 * limit);
+            // Without a share, the writers would take the rest within these looks.
+            for (int look = 0; look < 20; look++) {
+                assertThat(metric("used", resource)).as(resource).isLessThan(0.85 * limit);
+            }
+        } finally {
+            cluster.signal(SECOND_REPLICA, "CONT");
         }
     }
 
@@ -126,7 +223,8 @@ class LeakingTokenIT {
         try (LeakedSockets sockets = sockets()) {
             leak("objects", 1, frame -> {
                 // A frame takes its time, and the leak must not run far ahead of the replica.
-                Thread.sleep(200);
+                Await.until("the former frame is admitted or refused", SOON, () -> metric("used", "objects") >= 2_500
+                        * frame || metric("refused_total", "objects") > 0);
                 ByteBuffer values = ByteBuffer.allocate(1 << 18).put((byte) 1).putLong(1);
                 for (int i = 0; i < 2_500; i++) {
                     byte[] head = ObjectLayout.head("games-" + frame + "-" + i, true);
@@ -243,8 +341,8 @@ class LeakingTokenIT {
 
     private void addTeam(String team) throws IOException {
         Files.writeString(cluster.synod().data().resolve("keys/http/tokens"),
-                team + ":submitter:" + HexFormat.of().formatHex(HttpToken.hashOf(secretOf(team)))
-                        + " write:stream:T- write:consumer:T- write:object:T-\n".replace("T", team),
+                team + ":operator:" + HexFormat.of().formatHex(HttpToken.hashOf(secretOf(team)))
+                        + " write:stream:T- erase:stream:T- write:consumer:T- write:object:T-\n".replace("T", team),
                 StandardOpenOption.APPEND);
         Await.until("the token counts", SOON, () -> call(team, "/api/position", "").status() == 200);
     }
