@@ -7,6 +7,7 @@ import io.synod.checkpoint.CheckpointFiles.FileName;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.logging.Logger;
+import io.synod.node.learner.checkpoint.CheckpointDrafts.Draft;
 import io.synod.node.learner.checkpoint.CheckpointRefusedException.Reason;
 import io.synod.node.policy.retention.ObjectTails;
 import io.synod.protocol.Levels;
@@ -21,7 +22,6 @@ import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Files;
@@ -57,9 +57,6 @@ public final class CheckpointStore {
     public static final String DIRECTORY = BackupLayout.CHECKPOINTS;
 
     private static final Logger logger = Logger.of(CheckpointStore.class);
-    private static final int BUFFER_BYTES = 1 << 16;
-    /** The store checks for room before each stretch of this many bytes. */
-    private static final int ROOM_BYTES = 1 << 20;
 
     private final AtomicLong damagedFiles = new AtomicLong();
     private final Path directory;
@@ -67,10 +64,8 @@ public final class CheckpointStore {
     /** The lists of skipped commands that are listed, and cannot be read. */
     private final Set<Checkpoint> lostLists = ConcurrentHashMap.newKeySet();
     private final Supplier<LogId> logId;
-    private final LongSupplier room;
+    private final CheckpointDrafts drafts;
     private final LongSupplier wallMillis;
-    /** Numbers the files of checkpoints that are being written, apart from those of an earlier node in this process. */
-    private final AtomicLong forming = new AtomicLong(System.nanoTime());
     private volatile CheckpointCatalog<Checkpoint> catalog;
     private volatile CheckpointNotes notes;
     private volatile IntSupplier level = () -> Levels.OLDEST;
@@ -98,7 +93,7 @@ public final class CheckpointStore {
             LongSupplier wallMillis, @Nullable Continuation continuation) {
         this.directory = directory;
         this.logId = logId;
-        this.room = room;
+        this.drafts = new CheckpointDrafts(directory, room);
         this.wallMillis = wallMillis;
         List<Entry<Checkpoint>> found = new ArrayList<>();
         try {
@@ -219,23 +214,19 @@ public final class CheckpointStore {
         if (reduced == null) {
             return;
         }
-        Path file = directory.resolve("forming-" + forming.incrementAndGet());
-        try {
-            requireRoom(reduced.length() + checkpoint.bytes());
+        try (Draft draft = drafts.begin(reduced.length() + checkpoint.bytes())) {
             // The application's bytes stay the same, so the checkpoint keeps its time and with it its entity tag.
-            var unused = CheckpointFiles.write(file, reduced, checkpoint.timeMillis(), out -> {
+            var unused = CheckpointFiles.write(draft.file(), reduced, checkpoint.timeMillis(), out -> {
                 writeTo(checkpoint, out);
                 return checkpoint.bytes();
             });
             synchronized (this) {
-                requireNoInterrupt();
+                CheckpointDrafts.requireNoInterrupt();
                 if (isInUse(checkpoint)) {
-                    StoreFiles.move(file, file(checkpoint.name(), checkpoint.instance()));
+                    StoreFiles.move(draft.file(), file(checkpoint.name(), checkpoint.instance()));
                     noteState(checkpoint, reduced);
                 }
             }
-        } finally {
-            Files.deleteIfExists(file);
         }
     }
 
@@ -272,28 +263,25 @@ public final class CheckpointStore {
 
     private Checkpoint put(String name, LearnerSnapshot state, InputStream application, boolean isCopy,
             long timeMillis) throws IOException {
-        requireNoInterrupt();
+        CheckpointDrafts.requireNoInterrupt();
         requireKept(name, state.instance());
-        Path file = directory.resolve("forming-" + forming.incrementAndGet());
-        try {
-            PushbackInputStream in = new PushbackInputStream(application, ObjectLayout.START_BYTES);
-            byte[] start = in.readNBytes(ObjectLayout.START_BYTES);
-            in.unread(start);
-            LearnerSnapshot reduced = level.getAsInt() >= Levels.BOUND ? reduce(name, state) : null;
-            LearnerSnapshot kept = reduced == null ? state : reduced;
-            long time = isCopy && timeMillis > 0 ? timeMillis
-                    : Math.max(wallMillis.getAsLong(), notes.lastDeletionMillis(name) + 1);
-            Checkpoint stored = write(file, name, kept, time, in);
+        PushbackInputStream in = new PushbackInputStream(application, ObjectLayout.START_BYTES);
+        byte[] start = in.readNBytes(ObjectLayout.START_BYTES);
+        in.unread(start);
+        LearnerSnapshot reduced = level.getAsInt() >= Levels.BOUND ? reduce(name, state) : null;
+        LearnerSnapshot kept = reduced == null ? state : reduced;
+        long time = isCopy && timeMillis > 0 ? timeMillis
+                : Math.max(wallMillis.getAsLong(), notes.lastDeletionMillis(name) + 1);
+        try (Draft draft = drafts.begin(kept.length())) {
+            Checkpoint stored = write(draft, name, kept, time, in);
             synchronized (this) {
                 if (isCopy) {
                     noteCopy(stored, timeMillis);
                 }
                 noteState(stored, kept);
-                place(file, CheckpointFiles.entry(stored, start));
+                place(draft.file(), CheckpointFiles.entry(stored, start));
             }
             return stored;
-        } finally {
-            Files.deleteIfExists(file);
         }
     }
 
@@ -317,18 +305,15 @@ public final class CheckpointStore {
     }
 
     private void extend(Checkpoint earlier, LearnerSnapshot state, byte[] more) throws IOException {
-        Path copy = directory.resolve("forming-" + forming.incrementAndGet());
-        try {
-            requireRoom(2 * earlier.bytes() + more.length);
-            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(copy), BUFFER_BYTES)) {
+        try (Draft copy = drafts.begin(2 * earlier.bytes() + more.length)) {
+            try (OutputStream out =
+                    new BufferedOutputStream(Files.newOutputStream(copy.file()), CheckpointDrafts.BUFFER_BYTES)) {
                 writeTo(earlier, out);
                 out.write(more);
             }
-            try (InputStream in = Files.newInputStream(copy)) {
+            try (InputStream in = Files.newInputStream(copy.file())) {
                 put(earlier.name(), state, in);
             }
-        } finally {
-            Files.deleteIfExists(copy);
         }
     }
 
@@ -345,44 +330,13 @@ public final class CheckpointStore {
         }
     }
 
-    private Checkpoint write(Path file, String name, LearnerSnapshot state, long timeMillis, InputStream application)
+    private Checkpoint write(Draft draft, String name, LearnerSnapshot state, long timeMillis, InputStream application)
             throws IOException {
         // Checkpoints of one name and instance are told apart by their time, so a replacement gets a later time.
         Entry<Checkpoint> replaced = catalog.replacedBy(name, state.instance());
         long time = Math.max(timeMillis, replaced == null ? 0 : replaced.contents().timeMillis() + 1);
-        requireRoom(state.length());
-        long bytes = CheckpointFiles.write(file, state, time, out -> copy(application, out));
+        long bytes = drafts.write(draft, state, time, application);
         return new Checkpoint(name, state.instance(), state.logId(), time, bytes);
-    }
-
-    private long copy(InputStream from, OutputStream to) throws IOException {
-        byte[] buffer = new byte[BUFFER_BYTES];
-        long bytes = 0;
-        long fits = 0;
-        for (int read = from.read(buffer); read >= 0; read = from.read(buffer)) {
-            requireNoInterrupt();
-            if (bytes + read > fits) {
-                requireRoom(ROOM_BYTES);
-                fits = bytes + ROOM_BYTES;
-            }
-            to.write(buffer, 0, read);
-            bytes += read;
-        }
-        return bytes;
-    }
-
-    /** A read from a socket outlasts an interrupt, and by then another node may have opened this directory. */
-    private static void requireNoInterrupt() throws InterruptedIOException {
-        if (Thread.currentThread().isInterrupted()) {
-            throw new InterruptedIOException("the checkpoint is not stored, because its thread was interrupted");
-        }
-    }
-
-    private void requireRoom(long bytes) throws CheckpointRefusedException {
-        if (room.getAsLong() < bytes) {
-            throw new CheckpointRefusedException(Reason.NO_ROOM,
-                    "with this checkpoint less than paxos.learner.free-bytes-min would be left on the disk");
-        }
     }
 
     private synchronized void place(Path file, Entry<Checkpoint> stored) throws IOException {
