@@ -7,8 +7,10 @@ import io.synod.role.Deterministic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +87,7 @@ public final class CheckpointCatalog<C> {
      * @param first the first instance of the log in the backup
      */
     public List<Entry<C>> forBackup(LogId log, long first) {
-        List<Entry<C>> newest = newestOfEach(log);
+        Set<Entry<C>> newest = new LinkedHashSet<>(newestOfEach(log));
         return all(log).stream().filter(entry -> newest.contains(entry) || entry.name.startsWith(ObjectLayout.SKIPS)
                 || entry.name.startsWith(ObjectLayout.SNAPSHOTS) && entry.instance + 1 >= first).toList();
     }
