@@ -134,7 +134,8 @@ public final class CatchUpClient {
                 switch (effect) {
                     case CatchUpEffect.TakeLog(String peer, long from) -> takeLog(peer, from, progress.known());
                     case CatchUpEffect.ListSnapshots(String peer) -> listSnapshots(peer);
-                    case CatchUpEffect.TakeSnapshot(String peer, long instance) -> takeSnapshot(peer, instance);
+                    case CatchUpEffect.TakeSnapshot(String peer, long instance) ->
+                        takeSnapshot(peer, instance, progress.next());
                     case CatchUpEffect.Wait(long nanos) -> rest(nanos);
                     case CatchUpEffect.Explain(long instance, String text) -> {
                         // If the loop has no room now, the next round explains again.
@@ -241,11 +242,13 @@ public final class CatchUpClient {
         }
     }
 
-    private void takeSnapshot(String peer, long instance) throws InterruptedException {
+    /** @param next the instance that the learner needed when the skip was allowed, and must still need (rule K6) */
+    private void takeSnapshot(String peer, long instance, long next) throws InterruptedException {
         try {
             LearnerSnapshot snapshot = calls.at(peer).beginning(instance);
             LogState state = learner.read(snapshot);
-            if (loop.call((now, effects) -> learner.restore(snapshot, state, effects), LOOP_NANOS_MAX).accepted()) {
+            if (loop.call((now, effects) -> learner.progress().next() == next
+                    && learner.restore(snapshot, state, effects).accepted(), LOOP_NANOS_MAX)) {
                 catchUp.onRestored();
             }
         } catch (IOException | IllegalArgumentException e) {

@@ -154,7 +154,7 @@ public final class CatchUp {
                 case BEGINNING -> isFar(learner) ? beginRound(learner, peers) : finish(learner, nowNanos);
                 case TAKING_LOG -> takeLog(learner);
                 case LISTING -> list(learner, members);
-                case TAKING_SNAPSHOT -> offers.isEmpty() ? endRound(learner, peers, nowNanos) : takeSnapshot();
+                case TAKING_SNAPSHOT -> skipOrWait(learner, peers, nowNanos);
                 case WAITING -> await(nowNanos);
             };
         } while (phase != before);
@@ -229,6 +229,14 @@ public final class CatchUp {
             refusedSnapshot = offers.isEmpty() ? earliest : 0;
         }
         return Phase.TAKING_SNAPSHOT;
+    }
+
+    private Phase skipOrWait(CatchUpProgress learner, List<String> peers, long nowNanos) {
+        // A remnant or a backup may have given instances that the guard has not judged, and that nobody else has.
+        if (learner.next() > firstOfRound) {
+            return Phase.BEGINNING;
+        }
+        return offers.isEmpty() ? endRound(learner, peers, nowNanos) : takeSnapshot();
     }
 
     /**

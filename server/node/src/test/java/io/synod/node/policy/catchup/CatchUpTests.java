@@ -127,6 +127,13 @@ class CatchUpTests {
     }
 
     @Test
+    void k6ASkipIsJudgedAnewWhenTheLearnerHasGainedInstancesMeanwhile() {
+        assertThat(offer(List.of(25L), List.of(20L))).containsExactly(new TakeSnapshot("b", 20));
+        learner = new CatchUpProgress(15, 100, true, true, true);
+        assertThat(step()).containsExactly(new TakeLog("a", 15));
+    }
+
+    @Test
     void k6ARefusedSkipIsExplainedAndTheLogIsAskedForAgain() {
         catchUp = new CatchUp(new SkipGuard(new FixedKeeper(1, 0)));
         catchUp.need();
