@@ -135,7 +135,7 @@ public final class CatchUpClient {
                     case CatchUpEffect.TakeLog(String peer, long from) -> takeLog(peer, from, progress.known());
                     case CatchUpEffect.ListSnapshots(String peer) -> listSnapshots(peer);
                     case CatchUpEffect.TakeSnapshot(String peer, long instance) ->
-                        takeSnapshot(peer, instance, progress.next());
+                            takeSnapshot(peer, instance, progress.next());
                     case CatchUpEffect.Wait(long nanos) -> rest(nanos);
                     case CatchUpEffect.Explain(long instance, String text) -> {
                         // If the loop has no room now, the next round explains again.
