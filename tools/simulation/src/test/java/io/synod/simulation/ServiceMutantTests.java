@@ -6,6 +6,7 @@ import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.protocol.Levels;
 import io.synod.simulation.option.Mix;
 import java.io.IOException;
 import java.util.stream.Stream;
@@ -56,9 +57,7 @@ class ServiceMutantTests {
                 Arguments.of("indexes only what it delivers", StreamIndex.class.getName(), "IndexTable.addUndelivered",
                         Mix.ERASURES, "E[38]: "),
                 Arguments.of("gives a backup during an erasure", Backups.class.getName(), "Backups.awaitErasures",
-                        Mix.ERASURES, "E[38]: .* of a backup"),
-                Arguments.of("begins at the state of a checkpoint", "io.synod.node.learner.peer.PeerSource",
-                        "BufferedValues.areErasedIn", Mix.SNAPSHOTS, "E3: .* begins"));
+                        Mix.ERASURES, "E[38]: .* of a backup"));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -66,6 +65,14 @@ class ServiceMutantTests {
     void aMutantIsCaught(String name, String caller, String method, Mix mix, String failure)
             throws IOException, ClassNotFoundException {
         Mutants.requireCaughtWithout(name, caller, method, Mutants.runs(mix, SEEDS_MAX), failure);
+    }
+
+    /** From level 6 on, the checkpoints of objects have no state at which a learner could begin (rule O7). */
+    @Test
+    void aLearnerThatBeginsAtTheStateOfACheckpointIsCaught() throws IOException, ClassNotFoundException {
+        Mutants.requireCaughtWithout("begins at the state of a checkpoint", "io.synod.node.learner.peer.PeerSource",
+                "BufferedValues.areErasedIn",
+                Mutants.runs(Mix.SNAPSHOTS, SEEDS_MAX).map(run -> run.atLevel(Levels.RETENTION)), "E3: .* begins");
     }
 
     @Test

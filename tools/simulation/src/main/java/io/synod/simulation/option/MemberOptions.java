@@ -67,10 +67,10 @@ public record MemberOptions(int spares, int spareLearners, long changeNanosMean,
                 mistakeShare, upgradeNanos > 0 ? formingLevel : Levels.OWN.highest(), formerMembers);
     }
 
-    /** Returns the same for a cluster that is formed at the newest level. */
-    MemberOptions atNewestLevel() {
+    /** Returns the same for a cluster that is formed at a level, and stays there. */
+    MemberOptions atLevel(int level) {
         return new MemberOptions(spares, spareLearners, changeNanosMean, distance, recoveryNanosMean, 0, mistakeShare,
-                Levels.OWN.highest(), formerMembers);
+                level, formerMembers);
     }
 
     /** An operation is in every run of its own mix, and in a share of the runs of those mixes that have everything. */

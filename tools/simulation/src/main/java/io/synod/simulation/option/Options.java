@@ -1,5 +1,6 @@
 package io.synod.simulation.option;
 
+import io.synod.protocol.Levels;
 import io.synod.simulation.random.SeededRandom;
 
 /**
@@ -39,12 +40,13 @@ public record Options(
         if (mix == Mix.CONNECTIONS) {
             Options other = draw(seed, random.pick(Mix.BROAD, Mix.ELECTIONS, Mix.ERASURES, Mix.ERASURES, Mix.OPERATIONS,
                     Mix.RECOVERIES, Mix.SNAPSHOTS, Mix.STREAMS));
-            return other.as(mix, other.members.atNewestLevel());
+            return other.as(mix, other.members.atLevel(Levels.OWN.highest()));
         }
         if (mix == Mix.AGGREGATES) {
             Options other = draw(seed, random.pick(Mix.ERASURES, Mix.ERASURES, Mix.ERASURES, Mix.SNAPSHOTS));
             return new Options(seed, mix, other.faultyNanos, other.cluster, other.network, other.disk, other.faults,
-                    other.learnerFaults, other.load.light(), other.members.atNewestLevel(), ApplicationOptions.NONE);
+                    other.learnerFaults, other.load.light(), other.members.atLevel(Levels.OWN.highest()),
+                    ApplicationOptions.NONE);
         }
         if (mix == Mix.OWNERS) {
             Options other = draw(seed, random.pick(Mix.ERASURES, Mix.SNAPSHOTS, Mix.STREAMS, Mix.STREAMS, Mix.STREAMS));
@@ -76,6 +78,11 @@ public record Options(
                 WorkloadOptions.draw(random.fork("load"), mix.isAboutStreams() ? mix : drawn, cluster),
                 mix.isAboutStreams() ? members.reachingNewestLevel() : members,
                 ApplicationOptions.draw(random.fork("applications"), mix));
+    }
+
+    /** Returns the same run in a cluster that is formed at a protocol level, and stays there. */
+    public Options atLevel(int level) {
+        return as(mix, members.atLevel(level));
     }
 
     private Options as(Mix own, MemberOptions ownMembers) {
