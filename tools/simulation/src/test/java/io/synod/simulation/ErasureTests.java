@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ErasureTests {
 
     private static final int SEEDS = Seeds.shareOf(300);
-    private static final int MUTANT_SEEDS_MAX = 100;
+    private static final int MUTANT_SEEDS_MAX = 300;
 
     @Test
     void nothingGoesWrongWhereStreamsAreErased() {
