@@ -56,7 +56,7 @@ public record HoldingSurvey(NodeCore core, ServiceCalls http, @Nullable LearnerP
                     HeldLog held = calls.at(address).held(log);
                     holdings.put(next.layout().learner(held.learner()), held.holding());
                 } catch (IOException e) {
-                    logger.info("{} does not say what it holds of the log: {}", address, e.toString());
+                    logger.info("{} does not say what it holds of the log: {}", address, PeerCalls.why(e));
                 } finally {
                     open.countDown();
                 }

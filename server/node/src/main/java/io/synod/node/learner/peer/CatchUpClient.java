@@ -21,7 +21,6 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -191,7 +190,7 @@ public final class CatchUpClient {
             if (e instanceof SocketTimeoutException) {
                 catchUp.onLate(peer);
             }
-            catchUp.onLogFailed(peer, Objects.requireNonNullElse(e.getMessage(), e.toString()));
+            catchUp.onLogFailed(peer, PeerCalls.why(e));
             log.debug("{} gives no log: {}", peer, e.toString());
         }
     }

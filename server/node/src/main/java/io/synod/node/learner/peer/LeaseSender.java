@@ -98,10 +98,10 @@ public final class LeaseSender {
         }
     }
 
-    private synchronized void onFailed(URI peer, Exception why) {
+    private synchronized void onFailed(URI peer, Exception failure) {
         if (failedNanos.put(peer, peers.scheduler().nanoTime()) == null && !isStopped) {
             logger.info("The renewals of consumers are written to the log until {} takes them: {}", peer,
-                    why.toString());
+                    PeerCalls.why(failure));
         }
     }
 

@@ -2,7 +2,10 @@ package io.synod.node.learner.peer;
 
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.runtime.thread.Scheduler;
+import java.io.IOException;
 import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.file.FileSystemException;
 import java.util.function.Supplier;
 
 /**
@@ -24,5 +27,15 @@ public record PeerCalls(Supplier<PeerAddresses> addresses, ServiceCalls http, Pe
 
     public PeerSource at(String peer) {
         return at(URI.create(peer));
+    }
+
+    /**
+     * Says why a call has failed, for the log. A peer that is down is ordinary, so the text names the exception's class
+     * only where the message says little without it, as when the message is only a path or a host.
+     */
+    public static String why(Throwable failure) {
+        String message = failure.getMessage();
+        boolean isOnlyAName = failure instanceof FileSystemException || failure instanceof UnknownHostException;
+        return failure instanceof IOException && message != null && !isOnlyAName ? message : failure.toString();
     }
 }

@@ -18,7 +18,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -169,7 +168,7 @@ public final class MissingCheckpoints {
                     .filter(offer -> !store.isDeleted(offer.name(), offer.instance(), offer.timeMillis())).toList();
             return () -> exchange.onList(peer, listed.log(), offers);
         } catch (IOException | RuntimeException e) {
-            return () -> exchange.onNoList(peer, why(e), e instanceof PeerSource.AheadException);
+            return () -> exchange.onNoList(peer, PeerCalls.why(e), e instanceof PeerSource.AheadException);
         }
     }
 
@@ -184,14 +183,8 @@ public final class MissingCheckpoints {
             logger.debug("Has done {}", fetch);
             return () -> exchange.onFetched(fetch, null, scheduler.nanoTime());
         } catch (IOException | InterruptedException | RuntimeException e) {
-            return () -> exchange.onFetched(fetch, why(e), scheduler.nanoTime());
+            return () -> exchange.onFetched(fetch, PeerCalls.why(e), scheduler.nanoTime());
         }
-    }
-
-    private static String why(Exception failure) {
-        // The message of an unchecked exception says little without its class.
-        return failure instanceof RuntimeException ? failure.toString()
-                : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
     }
 
     /** Ends all waits, since the repairer has stopped. */

@@ -2,6 +2,7 @@ package io.synod.node.learner.repair;
 
 import io.synod.logging.Logger;
 import io.synod.node.learner.peer.PeerAddresses;
+import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.policy.repair.RepairSchedule;
 import io.synod.node.policy.repair.RepairSchedule.Attempt;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
@@ -126,7 +127,7 @@ public final class Repairer {
                     || attempt.source().equals(Need.OWN);
             if (isNews && !isStopped && warned.add(attempt)) {
                 logger.warn("A repair ({}, from {}) has failed, and will be tried again: {}",
-                        attempt.subject().name().toLowerCase(Locale.ROOT), attempt.source(), e.toString());
+                        attempt.subject().name().toLowerCase(Locale.ROOT), attempt.source(), PeerCalls.why(e));
             } else {
                 logger.debug("{} has failed: {}", attempt, e.toString());
             }
