@@ -30,6 +30,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -78,9 +79,10 @@ class LeakingTokenIT {
     void anotherTeamGoesOnWhileOneTokenLeaksEachResource(@TempDir Path home) throws Throwable {
         leakBesideTheShop(home, 1, () -> {
             leakConnections();
+            // The metric of objects is renewed ever more seldom as consumers are added.
+            leakObjects();
             leakParkedValues();
             leakConsumersAndSubscriptions();
-            leakObjects();
             leakMemory();
         });
     }
@@ -96,7 +98,9 @@ class LeakingTokenIT {
     }
 
     private void leakBesideTheShop(Path home, int replicas, Executable leaks) throws Throwable {
-        try (http; ProcessCluster started = ProcessCluster.up(home, "--replicas", "" + replicas, "--tokens")) {
+        // The other team's calls have deadlines under load, so the replicas need the JVM options that users get.
+        var launcher = io.synod.system.support.Synod.asShipped(home, Map.of());
+        try (http; ProcessCluster started = ProcessCluster.up(launcher, "--replicas", "" + replicas, "--tokens")) {
             cluster = started;
             port = cluster.httpPort(REPLICA);
             addTeam("games");
