@@ -124,8 +124,8 @@ class LeakingTokenIT {
         WebSocket socket = http.newWebSocketBuilder().header("Authorization", "Bearer " + secretOf("games"))
                 .buildAsync(URI.create("ws://127.0.0.1:" + port + "/ws/submit"), new WebSocket.Listener() {}).join();
         try {
-            String frame = "{\"number\":%d,\"streams\":[\"games-large\"],\"values\":[\"%s\"]}";
-            pileUp("submitted_bytes", 1, i -> socket.sendText(frame.formatted(i + 1, LARGE), true).join());
+            pileUp("submitted_bytes", 1, i -> socket.sendText("""
+                    {"number":%d,"streams":["games-large"],"values":["%s"]}""".formatted(i + 1, LARGE), true).join());
         } finally {
             socket.abort();
         }
