@@ -180,7 +180,8 @@ spec:
           value: {{ prepend (get $values.jwt.subjects $subject) $subject | join " " | quote }}
         {{- end }}
         {{- if ($values.jwt).serviceAccounts }}
-        - {name: PAXOS_SECURITY_JWT_KEYSURL, value: "https://kubernetes.default.svc/openid/v1/jwks"}
+        # The API server's certificate need not name kubernetes.default.svc. The image's start script sets this variable.
+        - {name: PAXOS_SECURITY_JWT_KEYSURL, value: "${KUBERNETES_API_URL}/openid/v1/jwks"}
         - {name: PAXOS_SECURITY_JWT_KEYSTOKENFILE, value: /var/run/secrets/kubernetes.io/serviceaccount/token}
         - {name: PAXOS_SECURITY_JWT_CAFILE, value: /var/run/secrets/kubernetes.io/serviceaccount/ca.crt}
         {{- end }}
