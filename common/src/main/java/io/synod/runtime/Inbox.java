@@ -258,7 +258,16 @@ final class Inbox {
     private void adopt(Peer from, MembershipUpdate update, long nowNanos) {
         Memberships known = node.memberships();
         Memberships told = update.memberships();
-        if (told.number() == 0 || logs.hasEnded(told.logId(), known) || !believes(from, told, known, nowNanos)) {
+        if (logs.hasEnded(told.logId(), known)) {
+            // Below level 4, a sender without an acceptor shows its log only here. It would stay in that log for as
+            // long as a quorum of that log answers it (rule R2).
+            if (known.number() > 0 && known.newest().level() < Levels.BOUND && self.hosts(RoleType.ACCEPTOR)
+                    && !from.node.type().hosts(RoleType.ACCEPTOR)) {
+                node.tellMemberships(from);
+            }
+            return;
+        }
+        if (told.number() == 0 || !believes(from, told, known, nowNanos)) {
             return;
         }
         if (known.areOfOtherLogThan(told.logId())) {
