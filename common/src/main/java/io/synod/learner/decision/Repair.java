@@ -69,6 +69,9 @@ final class Repair {
     private long overdue;
     private long gapFirst;
     private long gapSinceNanos;
+    /** The last unbroken run of instances that the proposers were asked to propose again. */
+    private long reproposedFirst = 1;
+    private long reproposedLast;
 
     private long requests;
 
@@ -302,15 +305,24 @@ final class Repair {
      * That happens if an acceptor is down, or if the votes are split between two ballots. The learner asks as soon as
      * it has a vote from every reachable acceptor, or else after {@link #ATTEMPTS_UNTIL_REPROPOSE} attempts at repair.
      * The request never goes beyond the watermark, so it covers only instances known to be decided.
+     *
+     * <p>An acceptor that was down has no vote for a long run of instances. Once such a run shows, the learner stops
+     * waiting for that vote and asks for growing ranges. It would otherwise be slower than the log grows.
      */
     private void repropose(long nowNanos, Effects effects) {
+        long run = head <= reproposedLast + 1 ? head - reproposedFirst : 0;
+        boolean isLongRun = run >= SPAN_MIN;
+        long wanted = isLongRun ? Math.min(window.last(), head + Math.min(2 * run, settings.resendInstancesMax()) - 1)
+                : askedLast;
+        long last = Math.min(wanted, acceptors.watermark());
         long end = head;
-        long last = Math.min(askedLast, acceptors.watermark());
         while (end <= last && !window.isDecided(end)
-                && (attempts >= ATTEMPTS_UNTIL_REPROPOSE || haveAllVoted(end, nowNanos))) {
+                && (isLongRun || attempts >= ATTEMPTS_UNTIL_REPROPOSE || haveAllVoted(end, nowNanos))) {
             end++;
         }
         if (end > head) {
+            reproposedFirst = head - run;
+            reproposedLast = end - 1;
             effects.send(proposers, new Repropose(head, end - 1));
             effects.output(new LearnerNotice.ReproposeAsked(head, end - 1));
         }

@@ -21,6 +21,7 @@ import io.synod.protocol.message.ResendRequest;
 import io.synod.protocol.message.Trimmed;
 import io.synod.role.ScriptedLink;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class RepairTests {
@@ -219,6 +220,24 @@ class RepairTests {
         assertThat(harness.sent(Repropose.class)).isNotEmpty().allMatch(ask -> ask.first() == 1 && ask.last() == 1);
         harness.value(0, 1, 4, VALUE).value(1, 1, 4, VALUE).round();
         assertThat(harness.deliveredInstances()).containsExactly(1L);
+    }
+
+    /** Acceptor 0 was down while the instances were decided, and acceptor 2 is down now, as in a rolling restart. */
+    @Test
+    void aLongRunThatOnlyOneReachableAcceptorHasIsProposedAgainInGrowingRanges() {
+        heartbeat(1_000);
+        for (int millis = 0; millis < 2_000; millis += 5) {
+            harness.beacon(0, 1_000, 0).beacon(1, 1_000, 0).pass(5 * MILLIS);
+            List<ResendRequest> resends = harness.sentToAcceptor(1, ResendRequest.class);
+            List<Repropose> reproposals = harness.sentTo(harness.settings.layout().proposer(0), Repropose.class);
+            harness.forget();
+            resends.forEach(ask -> LongStream.rangeClosed(ask.first(), ask.last())
+                    .forEach(instance -> harness.value(1, instance, 1, VALUE)));
+            reproposals.forEach(ask -> LongStream.rangeClosed(ask.first(), ask.last())
+                    .forEach(instance -> harness.value(0, instance, 2, VALUE).vote(1, instance, 2, VALUE)));
+            harness.round();
+        }
+        assertThat(harness.delivered()).isEqualTo(1_000);
     }
 
     @Test
