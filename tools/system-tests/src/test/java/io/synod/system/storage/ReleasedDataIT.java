@@ -32,7 +32,7 @@ class ReleasedDataIT {
     private static final int PORT_OFFSET_OF_030 = 6_000;
     private static final int PORT_OFFSET_OF_040 = 6_500;
     private static final int PORT_OFFSET_OF_050 = 6_600;
-    private static final int PORT_OFFSET_OF_RELEASED_050 = 6_000;
+    private static final int PORT_OFFSET_SINCE_050 = 6_000;
 
     @TempDir
     private Path directory;
@@ -102,33 +102,51 @@ class ReleasedDataIT {
 
     @Test
     @Tag(Tags.SLOW)
+    void aClusterOfVersion060ContinuesWithAllThatItHad() throws IOException, InterruptedException {
+        requireContinued("released-cd276529.tar.xz");
+    }
+
+    @Test
     void aClusterOfVersion050ContinuesWithAllThatItHad() throws IOException, InterruptedException {
-        unpack("released-367a2001.tar.xz");
-        try (ProcessCluster cluster = ProcessCluster.resume(new Synod(directory), PORT_OFFSET_OF_RELEASED_050)) {
-            requireValuesOf050(cluster, "0");
-            requireValuesOf050(cluster, "1");
-            requireStateOf050(cluster);
+        requireContinued("released-367a2001.tar.xz");
+    }
+
+    private void requireContinued(String archive) throws IOException, InterruptedException {
+        unpack(archive);
+        try (ProcessCluster cluster = ProcessCluster.resume(new Synod(directory), PORT_OFFSET_SINCE_050)) {
+            requireValuesOfFixture(cluster, "0");
+            requireValuesOfFixture(cluster, "1");
+            requireStateOfFixture(cluster);
         }
     }
 
     @Test
     @Tag(Tags.SLOW)
+    void aBackupOfVersion060IsRestoredWithAllThatItHad(@TempDir Path empty) throws IOException, InterruptedException {
+        requireRestored("released-cd276529.tar.xz", empty);
+    }
+
+    @Test
     void aBackupOfVersion050IsRestoredWithAllThatItHad(@TempDir Path empty) throws IOException, InterruptedException {
-        unpack("released-367a2001.tar.xz");
+        requireRestored("released-367a2001.tar.xz", empty);
+    }
+
+    private void requireRestored(String archive, Path empty) throws IOException, InterruptedException {
+        unpack(archive);
         try (ProcessCluster cluster = ProcessCluster.restored(empty, directory.resolve("backup"), "--acceptors", "1")) {
-            requireValuesOf050(cluster, "0");
-            requireStateOf050(cluster);
+            requireValuesOfFixture(cluster, "0");
+            requireStateOfFixture(cluster);
         }
     }
 
     /** The archive's {@code values.jsonl} has what the release printed for the same command. */
-    private void requireValuesOf050(ProcessCluster cluster, String learner) throws IOException {
+    private void requireValuesOfFixture(ProcessCluster cluster, String learner) throws IOException {
         assertThat(cluster.synod().run("tail", "--from", "earliest", "--format", "json", "--learner", learner)
                 .requireOk().out().lines()).as("learner %s", learner)
                 .containsExactlyElementsOf(Files.readAllLines(directory.resolve("values.jsonl")));
     }
 
-    private static void requireStateOf050(ProcessCluster cluster) {
+    private static void requireStateOfFixture(ProcessCluster cluster) {
         assertThat(cluster.get("learner-0", "/api/checkpoints/latest").text()).isEqualTo("state at 40");
         assertThat(cluster.submit("client-0", "order-4711", "with a key").text()).startsWith("{\"instance\":48,");
         assertThat(cluster.synod().run("erasures").requireOk().out()).contains("guest-1");
