@@ -33,9 +33,13 @@ public record NodeDescriptor(
      * Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks (null in 0.1).
      *
      * @param jwtProblem why the node accepts no JWT although it has an issuer; otherwise null
+     * @param acceptorSyncAgeMillis how long ago the acceptor's disk last synced; null without one, and before 0.7.0
+     * @param learnerSyncAgeMillis the same for the learner's disk
+     * @param leaseMillis the node's {@code paxos.timing.learner-lease}; 0 before 0.7.0
      */
     public record NodeInfo(String role, int id, String name, String incarnation, @Nullable LevelRange levels,
-            @Nullable String jwtProblem) {}
+            @Nullable String jwtProblem, @Nullable Long acceptorSyncAgeMillis, @Nullable Long learnerSyncAgeMillis,
+            long leaseMillis) {}
 
     /** The protocol levels that a node speaks. A later version may speak levels that {@link Levels} refuses. */
     public record LevelRange(int lowest, int highest) {}

@@ -9,13 +9,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,8 +60,8 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     }
 
     /**
-     * Returns whether the cluster takes values, every service is healthy, and no copy of the log is lacked. A learner
-     * that lags still counts as healthy.
+     * Returns whether the cluster takes values, every service is healthy, and no copy of the log is lacked or differs.
+     * A learner that lags still counts as healthy.
      */
     public boolean isHealthy() {
         return takesValues() && services.stream().allMatch(ServiceReport::isHealthy) && history().problem().isEmpty();
@@ -82,7 +78,7 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
 
     /** An acceptor that is late over HTTP still votes if a proposer hears it do so. */
     boolean votes(ServiceReport acceptor) {
-        return acceptor.votes() || acceptor.late()
+        return acceptor.votes() && !acceptor.hasHungDisk(RoleType.ACCEPTOR) || acceptor.late()
                 && with(RoleType.PROPOSER).stream().anyMatch(proposer -> proposer.hearsVoting(acceptor.id()));
     }
 
@@ -124,29 +120,7 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
      * @param stopping the names of the members that are about to stop, and so cannot be counted on
      */
     public @Nullable String needOf(NodeId node, Set<String> stopping) {
-        return Stream.of(needOf(node, stopping, RoleType.ACCEPTOR, neededToGoOn(), ServiceReport::votes),
-                needOf(node, stopping, RoleType.PROPOSER, 1, proposer -> proposer.runs() && proposer.ready()),
-                needOf(node, stopping, RoleType.LEARNER, 1,
-                        learner -> learner.runs() && learner.whyStopped().isEmpty() && !isBehind(learner)))
-                .filter(need -> !need.isEmpty()).findFirst().orElse(null);
-    }
-
-    private String needOf(NodeId node, Set<String> stopping, RoleType role, int needed,
-            Predicate<ServiceReport> works) {
-        Map<Boolean, List<ServiceReport>> byIsNode = with(role).stream()
-                .collect(Collectors.partitioningBy(one -> one.type() == node.type() && one.id() == node.id()));
-        List<ServiceReport> itself = byIsNode.getOrDefault(true, List.of());
-        List<ServiceReport> others = byIsNode.getOrDefault(false, List.of());
-        List<String> lacking = others.stream()
-                .filter(other -> !works.test(other) || other.mayHang() || stopping.contains(other.name()))
-                .map(other -> other.name() + (stopping.contains(other.name()) ? " (about to stop)" : "")).toList();
-        if (itself.stream().noneMatch(works.or(ServiceReport::late)) || others.size() < needed
-                || others.size() - lacking.size() >= needed) {
-            return "";
-        }
-        // The image's before-stop looks for the words "may hang".
-        return "too few " + role.name().toLowerCase(Locale.ROOT) + "s would work, because the cluster lacks "
-                + String.join(", ", lacking) + (itself.getFirst().mayHang() ? "; " + node + " itself may hang" : "");
+        return new StopCheck(this, node, stopping).need();
     }
 
     /**

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The health that one service reports, or the reason why it reports nothing. Only this class knows which fields of a
+ * The health that one service reports, or the reason why it reports nothing. Only this package knows which fields of a
  * {@link ServiceView} matter for health. Any thread may use a report.
  *
  * @param name the name of the service in messages, such as {@code acceptor-0}
@@ -87,6 +87,9 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         } else if (!view.text(ACCEPTOR + "removed").isEmpty()) {
             complaints.add(view.text(ACCEPTOR + "reason"));
         }
+        if (hasHungDisk(RoleType.ACCEPTOR) || hasHungDisk(RoleType.LEARNER)) {
+            complaints.add(hungDisk());
+        }
         if (isDiskNearlyFull()) {
             complaints.add("takes nothing new: its disk is nearly full");
         }
@@ -120,6 +123,24 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     /** Returns whether the service is late, or answers with an old view because its loop does not come round. */
     boolean mayHang() {
         return late || (!ready && view.number("/viewAgeMillis", 0) >= STUCK_MILLIS);
+    }
+
+    /** Returns how long ago the disk of a role last synced; 0 if the role has no disk, or the version does not say. */
+    long syncAgeMillis(RoleType role) {
+        return switch (role) {
+            case ACCEPTOR -> view.number("/node/acceptorSyncAgeMillis", 0);
+            case LEARNER -> view.number("/node/learnerSyncAgeMillis", 0);
+            case PROPOSER, CLIENT -> 0;
+        };
+    }
+
+    boolean hasHungDisk(RoleType role) {
+        return syncAgeMillis(role) >= STUCK_MILLIS;
+    }
+
+    private String hungDisk() {
+        return "has a disk that has not synced for "
+                + Math.max(syncAgeMillis(RoleType.ACCEPTOR), syncAgeMillis(RoleType.LEARNER)) / 1_000 + " s";
     }
 
     /** Returns why the event loop failed; empty if it did not. */
@@ -213,7 +234,8 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         if (status().isEmpty()) {
             return absence == null ? "" : absence;
         }
-        return inWords(status()) + ": " + view.text(ACCEPTOR + "reason");
+        return votes() && hasHungDisk(RoleType.ACCEPTOR) ? hungDisk()
+                : inWords(status()) + ": " + view.text(ACCEPTOR + "reason");
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.synod.node;
 
 import static io.synod.cluster.property.PaxosProperties.ACCEPTOR_CLIENTS_MAX;
+import static io.synod.cluster.property.PaxosProperties.ACCEPTOR_STORAGE;
 import static io.synod.cluster.property.PaxosProperties.HTTP_BUNDLE;
 import static io.synod.cluster.property.PaxosProperties.MAILBOX_TASKS_MAX;
 
@@ -10,6 +11,7 @@ import io.synod.cluster.key.KeyFollower;
 import io.synod.cluster.key.KeySource;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PropertyValues;
+import io.synod.cluster.property.StorageKind;
 import io.synod.logging.Logger;
 import io.synod.node.acceptor.AcceptorPart;
 import io.synod.node.client.ClientPart;
@@ -41,6 +43,7 @@ import io.synod.runtime.storage.MemoryStorage;
 import io.synod.runtime.storage.StorageEngine;
 import io.synod.runtime.thread.Threads;
 import io.synod.runtime.transport.Transport;
+import io.synod.storage.DiskProbe;
 import io.synod.storage.StoreUnusableException;
 import io.synod.udp.UdpEndpoint;
 import io.synod.udp.UdpTransport;
@@ -51,6 +54,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -82,6 +86,7 @@ public final class ServerNode implements AutoCloseable {
     private final Placement placement;
     private final StorageEngine storage;
     private final List<RolePart> parts = new ArrayList<>();
+    private final Map<RoleType, DiskProbe> disks = new EnumMap<>(RoleType.class);
     private final NodeViews views;
     private final Sharing sharing;
     private final DropLog dropLog;
@@ -143,6 +148,12 @@ public final class ServerNode implements AutoCloseable {
         for (RolePart part : parts) {
             sinks.add(part.outputs());
             probes.add(part.probe());
+        }
+        if (acceptor != null && description.properties().get(ACCEPTOR_STORAGE) == StorageKind.DURABLE) {
+            disks.put(RoleType.ACCEPTOR, new DiskProbe(description.acceptorDirectory()));
+        }
+        if (learner != null && learner.storage().configuration().isDurable()) {
+            disks.put(RoleType.LEARNER, new DiskProbe(description.learnerDirectory()));
         }
         this.views = new NodeViews(loop, node, probes);
         this.sharing = newSharing(core, learnerPart, calls);
@@ -286,6 +297,9 @@ public final class ServerNode implements AutoCloseable {
             }
         });
         core.keys().start();
+        for (DiskProbe disk : disks.values()) {
+            disk.start();
+        }
         for (RolePart part : parts) {
             part.start();
         }
@@ -311,6 +325,7 @@ public final class ServerNode implements AutoCloseable {
      */
     public void loopStops() {
         parts.forEach(RolePart::stop);
+        disks.values().forEach(DiskProbe::close);
         dropLog.close();
         core.keys().close();
     }
@@ -396,6 +411,12 @@ public final class ServerNode implements AutoCloseable {
     /** The store that the node's commits go to: the acceptor's, or else memory. */
     public StorageEngine storage() {
         return storage;
+    }
+
+    /** Returns how many milliseconds ago the disk of a role's store last synced; null without such a disk. */
+    public @Nullable Long syncAgeMillis(RoleType role) {
+        DiskProbe disk = disks.get(role);
+        return disk == null ? null : disk.syncAgeMillis();
     }
 
     /** The newest views of the node's roles. */

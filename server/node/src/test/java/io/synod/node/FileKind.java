@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 public enum FileKind {
 
     HOLDER("lock(\\.jvm)?"),
+    /** Nothing reads this file. */
+    DISK_PROBE("disk-probe"),
     STORE_IDENTITY("store/identity\\.properties"),
     SYNCED("store/synced"),
     REACHED("store/reached"),

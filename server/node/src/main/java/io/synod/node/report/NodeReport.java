@@ -54,6 +54,7 @@ public final class NodeReport {
     /** A loop that is well comes round about every second; one that has not for this long is stuck. */
     public static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private final ServerNode server;
     private final NodeDescription description;
     private final Node node;
     private final EventLoop loop;
@@ -71,6 +72,7 @@ public final class NodeReport {
      * @param verifier null if the node takes no JWTs
      */
     public NodeReport(ServerNode server, Supplier<List<String>> clientServices, @Nullable TokenVerifier verifier) {
+        this.server = server;
         this.verifier = verifier;
         NodeCore core = server.core();
         UdpTransport transport = server.transport();
@@ -105,7 +107,8 @@ public final class NodeReport {
         Levels levels = node.settings().levels();
         return new NodeInfo(description.role().label(), description.id(), node.settings().nodeId().toString(),
                 Long.toHexString(node.settings().incarnation()), new LevelRange(levels.lowest(), levels.highest()),
-                verifier == null ? null : verifier.outage());
+                verifier == null ? null : verifier.outage(), server.syncAgeMillis(RoleType.ACCEPTOR),
+                server.syncAgeMillis(RoleType.LEARNER), description.timing().learnerLease().toMillis());
     }
 
     private ClusterInfo clusterInfo(NodeViews.@Nullable Views current) {
