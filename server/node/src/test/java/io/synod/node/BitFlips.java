@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,8 +34,14 @@ public final class BitFlips {
      * @param directory the copy of the data directory
      * @param file the damaged file in that copy
      * @param bit counted from the beginning of the file
+     * @param checksums those of the engine's files, before anything has opened the copy
      */
-    public record Flip(Path directory, Path file, FileKind kind, long bit) {
+    public record Flip(Path directory, Path file, FileKind kind, long bit, Map<Path, Integer> checksums) {
+
+        /** Demands that no file of the engine was added, changed or deleted. */
+        public void requireEngineUnchanged() {
+            assertThat(engineChecksums(directory)).as("the engine's files").isEqualTo(checksums);
+        }
 
         /** Demands that a refusal names the damaged file, and says what to do. */
         public void requireNamedIn(Throwable refusal, String remedy) {
@@ -73,6 +80,18 @@ public final class BitFlips {
             files.computeIfAbsent(FileKind.of(directory, file), _ -> new ArrayList<>()).add(file);
         }
         return files;
+    }
+
+    private static Map<Path, Integer> engineChecksums(Path directory) {
+        Map<Path, Integer> checksums = new LinkedHashMap<>();
+        try {
+            for (Path file : tree(directory, path -> directory.resolve("store/engine").equals(path.getParent()))) {
+                checksums.put(file.getFileName(), Arrays.hashCode(Files.readAllBytes(file)));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return checksums;
     }
 
     private static List<Path> tree(Path directory, Predicate<Path> wanted) throws IOException {
@@ -134,7 +153,7 @@ public final class BitFlips {
         bytes[at] = (byte) (bytes[at] ^ (1 << (bit % Byte.SIZE)));
         Files.write(damaged, bytes);
         try {
-            trial.run(new Flip(copy, damaged, FileKind.of(whole, file), bit));
+            trial.run(new Flip(copy, damaged, FileKind.of(whole, file), bit, engineChecksums(copy)));
         } catch (Exception | AssertionError e) {
             failures.add("bit " + bit + " of " + whole.relativize(file) + " (" + bytes.length + " bytes): "
                     + e.toString().lines().limit(8).reduce("", (all, line) -> all + " " + line.strip()));

@@ -7,6 +7,7 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.StreamErasures;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.stream.Labels;
@@ -97,6 +98,13 @@ final class DamagedCluster implements AutoCloseable {
             // The request stands until the learners have stored the instances.
         }
         until(() -> nodes.acceptor("acceptor-0").trimPoint() >= last);
+    }
+
+    /** Erases a stream, and waits until all members have confirmed that. */
+    void erase(String stream) throws InterruptedException {
+        StreamErasures erasures = new StreamErasures(learner(0));
+        var _ = erasures.erase(stream, null, null, _ -> {});
+        until(() -> erasures.latest().complete());
     }
 
     /** Returns the files of a learner that have a text. */

@@ -16,7 +16,6 @@ import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.Remnants;
 import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.ReaderBudget;
-import io.synod.node.reading.StreamErasures;
 import io.synod.node.reading.StreamPages;
 import io.synod.node.reading.ValuePages;
 import io.synod.protocol.InstanceRanges;
@@ -53,12 +52,6 @@ class HealingTests {
             cluster.settle(id);
         }
         return log;
-    }
-
-    private static void erase(DamagedCluster cluster, String stream) throws InterruptedException {
-        StreamErasures erasures = new StreamErasures(cluster.learner(0));
-        var _ = erasures.erase(stream, null, null, _ -> {});
-        until(() -> erasures.latest().complete());
     }
 
     @Test
@@ -112,7 +105,7 @@ class HealingTests {
 
             assertThat(cluster.read(0)).isEqualTo(log);
             assertThat(cluster.read(1)).isEqualTo(log);
-            erase(cluster, "s2");
+            cluster.erase("s2");
             cluster.stop(0);
             assertThat(cluster.filesWith(0, eventOf("s2"))).isEmpty();
         }
@@ -150,7 +143,7 @@ class HealingTests {
             cluster.start(0);
             cluster.start(1, "learner.local-bytes-max=1MB");
             until(() -> cluster.holding(1).first() > 1);
-            erase(cluster, "s1");
+            cluster.erase("s1");
             assertThat(cluster.healing(1).fetchedBytes()).isZero();
             cluster.stop(1);
             cluster.start(1);
@@ -158,7 +151,7 @@ class HealingTests {
             cluster.awaitHealed(1);
             assertThat(cluster.read(1)).isEqualTo(cluster.read(0));
             until(() -> cluster.learner(1).index().forEachStreamIn(1, 1_000, (_, _) -> {}));
-            erase(cluster, "s2");
+            cluster.erase("s2");
             cluster.stop(1);
             assertThat(cluster.filesWith(1, eventOf("s2"))).isEmpty();
             cluster.start(1);
@@ -195,7 +188,7 @@ class HealingTests {
             InstanceRanges lost = cluster.holding(0).holes();
             until(() -> cluster.holding(1).first() == 1 && cluster.holding(1).holes().equals(lost));
             until(() -> cluster.learner(0).repairs().holdings().census().lost().equals(lost));
-            erase(cluster, "s1");
+            cluster.erase("s1");
 
             assertThat(cluster.healing(0).fillFrom(copy, MINUTE).gained()).isEqualTo(lost);
 
@@ -241,7 +234,7 @@ class HealingTests {
             var _ = stoppedAfter(cluster, 1, 0);
             Path copy = BitFlips.copy(cluster.data(0), directory.resolve("copy"));
             cluster.start(0);
-            erase(cluster, "s2");
+            cluster.erase("s2");
             List<String> log = cluster.read(0);
             cluster.stop(0);
             cluster.flip(0, "s1");

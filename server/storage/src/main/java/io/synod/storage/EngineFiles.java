@@ -61,7 +61,7 @@ public final class EngineFiles {
     }
 
     /** Returns the MANIFEST that an opening would read. */
-    static Path manifest(Path directory) throws IOException {
+    public static Path manifest(Path directory) throws IOException {
         Path current = directory.resolve("CURRENT");
         if (!Files.exists(current)) {
             throw new IOException(current + " is missing");
@@ -111,7 +111,8 @@ public final class EngineFiles {
         }
     }
 
-    static List<Path> files(Path directory, String suffix) throws IOException {
+    /** Lists the entries of a directory whose names end with a suffix, in the order of their names. */
+    public static List<Path> files(Path directory, String suffix) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
         }
@@ -186,12 +187,20 @@ public final class EngineFiles {
      */
     static @Nullable Path unreadableSortedFile(Path directory) throws IOException {
         for (Path file : files(directory, ".sst")) {
-            try (Options usual = new Options(); SstFileReader reader = new SstFileReader(usual)) {
-                reader.open(file.toString());
-            } catch (RocksDBException e) {
+            if (!isOpenable(file)) {
                 return file;
             }
         }
         return null;
+    }
+
+    /** Returns whether RocksDB can open an SST file. Single blocks of the file may still be damaged. */
+    public static boolean isOpenable(Path file) {
+        try (Options usual = new Options(); SstFileReader reader = new SstFileReader(usual)) {
+            reader.open(file.toString());
+            return true;
+        } catch (RocksDBException e) {
+            return false;
+        }
     }
 }

@@ -36,6 +36,13 @@ public final class FileMending {
 
         /** Learns of the wanted instances that are about to lose their unreadable records. */
         void losing(InstanceRanges instances, String damage);
+
+        /**
+         * May keep files that the engine is about to drop. No commit runs meanwhile.
+         *
+         * @param lost the wanted instances of those files that their replacements lack
+         */
+        void dropping(RocksEngine engine, List<String> files, InstanceRanges lost) throws IOException;
     }
 
     private static final Logger logger = Logger.of(FileMending.class);
@@ -143,7 +150,7 @@ public final class FileMending {
                     damaged.family().losing(lost, damaged.check().damage());
                 }
             }
-            boolean isReplaced = engine.replace(replacements);
+            boolean isReplaced = engine.replace(replacements, open -> announce(open, round));
             if (isReplaced) {
                 round.forEach(damaged -> logger.warn("A file is replaced by its readable records: {}",
                         damaged.check().damage()));
@@ -152,6 +159,17 @@ public final class FileMending {
         } finally {
             for (Replacement replacement : replacements) {
                 replacement.close();
+            }
+        }
+    }
+
+    private void announce(RocksEngine open, List<Damaged> round) throws IOException {
+        for (Family family : families) {
+            List<Damaged> own = round.stream().filter(damaged -> damaged.family().equals(family)).toList();
+            if (!own.isEmpty()) {
+                family.dropping(open, own.stream().flatMap(damaged -> damaged.span().files().stream()).toList(),
+                        own.stream().map(damaged -> damaged.check().failed())
+                                .reduce(InstanceRanges.NONE, InstanceRanges::union));
             }
         }
     }

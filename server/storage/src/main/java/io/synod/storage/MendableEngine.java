@@ -148,7 +148,7 @@ public final class MendableEngine implements AutoCloseable {
             logger.warn("A compaction has met a damaged file, which the next check mends: {}", e.getMessage());
             users.writeLock().lock();
             try {
-                var unused = reopenLocked(List.of(), true);
+                var unused = reopenLocked(List.of(), engine -> {}, true);
                 failedCompaction.set(String.valueOf(e.getMessage()));
                 run("cannot commit", engine -> commitOn(engine, commit));
             } finally {
@@ -202,15 +202,17 @@ public final class MendableEngine implements AutoCloseable {
 
     /** Opens the engine anew, so that it forgets a failed compaction. The caller must not be using the engine. */
     public void reopen() throws IOException, InterruptedException {
-        var unused = replace(List.of());
+        var unused = replace(List.of(), engine -> {});
     }
 
     /**
      * Replaces files, all or none. The caller must not be using the engine.
      *
+     * @param beforeEdit runs while the engine is flushed and its files stand still. If it throws, no file is replaced
      * @return false if nothing was done, because one of the old files has been merged or deleted meanwhile
      */
-    boolean replace(List<Replacement> replacements) throws IOException, InterruptedException {
+    boolean replace(List<Replacement> replacements, Task<RuntimeException> beforeEdit)
+            throws IOException, InterruptedException {
         requireReopenable();
         while (true) {
             run("cannot prepare to replace a file", engine -> {
@@ -220,7 +222,7 @@ public final class MendableEngine implements AutoCloseable {
             });
             if (users.writeLock().tryLock(QUEUE_MILLIS, TimeUnit.MILLISECONDS)) {
                 try {
-                    return reopenLocked(replacements, false);
+                    return reopenLocked(replacements, beforeEdit, false);
                 } finally {
                     users.writeLock().unlock();
                 }
@@ -229,7 +231,8 @@ public final class MendableEngine implements AutoCloseable {
         }
     }
 
-    private boolean reopenLocked(List<Replacement> replacements, boolean isLenient) throws IOException {
+    private boolean reopenLocked(List<Replacement> replacements, Task<RuntimeException> beforeEdit, boolean isLenient)
+            throws IOException {
         requireReopenable();
         return use("cannot replace a file", engine -> {
             engine.flushUnlessStoppedByDamage();
@@ -250,6 +253,7 @@ public final class MendableEngine implements AutoCloseable {
                 if (!all.stream().allMatch(replacement -> replacement.addTo(edit, engine))) {
                     return false;
                 }
+                beforeEdit.on(engine);
                 isClosed = true;
                 current = null;
                 engine.close();

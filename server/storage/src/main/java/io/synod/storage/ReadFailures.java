@@ -2,7 +2,9 @@ package io.synod.storage;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -17,6 +19,8 @@ public final class ReadFailures {
     private static final Pattern OF_THE_DISK = Pattern.compile("[Ww]hile pread|ReadFile failed");
     /** RocksDB 7.9 looks for a missing file under LevelDB's suffix too, and reports that name. */
     private static final Pattern FILE = Pattern.compile("(\\d+)\\.(?:sst|ldb)");
+    /** RocksDB names only the number of a file that is not the one which its MANIFEST lists under that number. */
+    private static final Pattern FOREIGN_FILE = Pattern.compile("unique ID on table file (\\d{1,18})");
     private static final String ABSENT = "No such file or directory";
 
     private ReadFailures() {}
@@ -53,7 +57,10 @@ public final class ReadFailures {
 
     /** Returns the names of the sorted files in a message. */
     static List<String> filesIn(String message) {
-        return FILE.matcher(message).results().map(name -> name.group(1) + ".sst").toList();
+        return Stream.concat(FILE.matcher(message).results().map(name -> name.group(1) + ".sst"),
+                FOREIGN_FILE.matcher(message).results()
+                        .map(number -> String.format(Locale.ROOT, "%06d.sst", Long.parseLong(number.group(1)))))
+                .toList();
     }
 
     /** Returns the message of a failure that suggests damage, and throws any other failure. */

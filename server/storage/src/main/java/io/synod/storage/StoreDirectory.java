@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   lock                      locked by the process that holds the directory; names that process
  *   lock.jvm                  empty; keeps a second store of the same JVM from opening the file above
+ *   disk-probe                is written and synced each second, and never read ({@link DiskProbe})
  *   store/                    appears whole or not at all
  *     identity.properties     the store's owner ({@link StoreIdentity})
  *     engine/                 the engine's files
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *     configured              the limits of its configuration that have had their effect
  *     erasures                a learner's record of erasures, once its log has had one
  *     failed                  exists if a commit failed; holds the cause
- *     damaged                 exists if durable commits were lost; names them and the place of the damage
+ *     damaged                 exists if a release up to 0.6.0 has opened the store and cut durable commits off
+ *     dropped/                the damaged and missing files that a learner's engine no longer lists
  *     ended-LOG               empty; exists if the node was told that this log has ended
  * </pre>
  *
@@ -87,7 +89,6 @@ public final class StoreDirectory implements AutoCloseable {
             }
             StoreDirectory directory = new StoreDirectory(path, guardFile, lockFile, identity(path, fresh, maker));
             directory.requireSound(fresh);
-            directory.useFormat();
             // Earlier releases unpacked the native code there, and a process that was killed left it behind.
             StoreFiles.deleteTree(directory.file("native"));
             return directory;
@@ -168,7 +169,7 @@ public final class StoreDirectory implements AutoCloseable {
     }
 
     /** Raises the store's format before this version writes, so that an earlier version refuses the store. */
-    private void useFormat() throws IOException {
+    public void useFormat() throws IOException {
         if (StoreIdentity.isOfEarlierFormat(file(IDENTITY))) {
             StoreFiles.write(file(IDENTITY), identity.toLines());
         }
@@ -197,8 +198,8 @@ public final class StoreDirectory implements AutoCloseable {
         if (!Files.isDirectory(engine())) {
             throw damaged(engine() + " is missing", null);
         }
-        if (!Files.notExists(damage())) {
-            throw damaged(StoreFiles.read(damage()).strip(), null);
+        if (!Files.notExists(file("damaged"))) {
+            throw damaged(StoreFiles.read(file("damaged")).strip(), null);
         }
         if (!Files.notExists(failed())) {
             throw new StoreUnusableException("the store in " + path + " must not be used any more: "
@@ -217,7 +218,7 @@ public final class StoreDirectory implements AutoCloseable {
                     + "; raise the limit of open files, and start again", cause);
         }
         return new StoreUnusableException("the store in " + path + " is damaged, and what is left of it is not used: "
-                + what + wayBack(identity), cause);
+                + what + " (if a file is only missing, put it back and start again)" + wayBack(identity), cause);
     }
 
     /** Returns the advice for an operator whose store is damaged, to be appended to the description of the damage. */
@@ -254,10 +255,6 @@ public final class StoreDirectory implements AutoCloseable {
         return path.resolve(BackupLayout.STORE).resolve(name);
     }
 
-    private Path damage() {
-        return file("damaged");
-    }
-
     private Path failed() {
         return file("failed");
     }
@@ -292,8 +289,8 @@ public final class StoreDirectory implements AutoCloseable {
     }
 
     /**
-     * Refuses a store whose engine recovered fewer commits than were durable. It notes the loss in a file, because the
-     * engine leaves no trace of the loss for the next start.
+     * Refuses a store whose engine recovered fewer commits than were durable. Call it first for an engine that is
+     * open only for reading, because an opening for writes deletes the write-ahead log after its first bad record.
      *
      * @param recovered the last commit that the engine has recovered
      * @param reached the result of {@link #reached}
@@ -308,7 +305,6 @@ public final class StoreDirectory implements AutoCloseable {
                     + " durable and cannot be read; the damage is in " + marks.damageAfter(recovered)
                     // A mark has a check, but the number in this file has none.
                     + (recovered + 1 < shownByMarks(marks) ? "" : ", or in " + file("reached"));
-            StoreFiles.write(damage(), List.of(lost));
             throw damaged(lost, null);
         }
     }

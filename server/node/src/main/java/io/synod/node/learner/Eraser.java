@@ -146,6 +146,8 @@ final class Eraser implements AutoCloseable {
             if (hasWork()) {
                 lastErased = Math.max(lastErased, repairs.lock().withLock(this::pass));
             }
+            // A purge makes a remnant of a file that has come back.
+            repairs.openRemnants();
             // Remnants, and the copy for a running backup, keep the files from before the erasure.
             long inRemnants = repairs.erasedInRemnants();
             long through =

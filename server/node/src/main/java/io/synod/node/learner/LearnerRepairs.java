@@ -62,11 +62,11 @@ public final class LearnerRepairs {
             // If the loop has no room now, the next attempt asks again.
             var unused = walk.loop().execute(walk.learner()::takeSnapshot);
         }));
-        instances = new MissingInstances(walk, lock, holdings, peers, catchUp,
+        instances = new MissingInstances(settings.directory(), walk, lock, holdings, peers, catchUp,
                 directory -> StoreCopy.open(directory, store.engine(), walk.log().logId(), settings.continuation()),
                 () -> retention.knowsLimits() && walk.log().isMember()
                         && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
-        instances.openRemnants(settings.directory());
+        instances.openRemnants();
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(), store, checkpoints,
                 walk.record(), lock, repairer, walk.scheduler());
@@ -132,6 +132,13 @@ public final class LearnerRepairs {
 
     ErasureWalk walk() {
         return walk;
+    }
+
+    /** See {@link MissingInstances#openRemnants}. */
+    void openRemnants() throws IOException {
+        if (instances != null) {
+            instances.openRemnants();
+        }
     }
 
     /** See {@link MissingInstances#erasedInRemnants}. */

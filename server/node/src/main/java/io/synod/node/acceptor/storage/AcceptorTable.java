@@ -22,11 +22,16 @@ public interface AcceptorTable extends AutoCloseable {
     record Loaded(long commit, AcceptorRecovery recovery, AcceptedPages accepted, boolean inEarlierRejoin) {}
 
     /**
-     * Reads and checks all records. It is called before the first commit of writes.
+     * Reads and checks all records.
      *
      * @throws IOException if anything cannot be read or understood
      */
     Loaded load() throws IOException;
+
+    /** Returns the number of the last commit, which a table may know without reading all records. */
+    default long lastCommit() throws IOException {
+        return load().commit();
+    }
 
     /**
      * Makes writes durable, all or none.

@@ -136,10 +136,18 @@ public final class DurableAcceptorStore implements AcceptorStore {
     private AcceptorRecovery load(StoreDirectory opened) throws IOException {
         CommitMarks marks = CommitMarks.below(opened.engine(), opened.identity().tag());
         long reached = opened.reached(marks);
+        AcceptorTable.Loaded loaded;
+        try (AcceptorTable unchanged = RocksTable.openToRead(opened.engine(), opened.identity())) {
+            loaded = unchanged.load();
+        }
+        opened.requireAllRecovered(loaded.commit(), reached, marks);
+        opened.useFormat();
         AcceptorTable engine = opener.open(opened.engine(), opened.identity());
         table = engine;
-        AcceptorTable.Loaded loaded = engine.load();
-        opened.requireAllRecovered(loaded.commit(), reached, marks);
+        if (engine.lastCommit() != loaded.commit()) {
+            throw new IOException(
+                    "its last commit was read as " + loaded.commit() + ", then as " + engine.lastCommit());
+        }
         if (loaded.inEarlierRejoin()) {
             // The other acceptors see the same store lost once more, which their quorums tolerate.
             log.info("An earlier version left the store in {} in the middle of a rejoin: it rejoins anew, as {}", path,

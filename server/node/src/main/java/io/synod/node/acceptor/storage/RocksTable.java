@@ -53,6 +53,7 @@ final class RocksTable implements AcceptorTable {
     private final ColumnFamilyHandle accepted;
     private final ByteBuffer key = ByteBuffer.allocateDirect(Long.BYTES);
     private ByteBuffer value = ByteBuffer.allocateDirect(VALUE_BUFFER_BYTES);
+    /** The promise that this table has written last. A commit does not write the same promise again. */
     private Ballot promised = Ballot.NONE;
 
     private RocksTable(StoreIdentity identity, RocksEngine engine) {
@@ -73,13 +74,26 @@ final class RocksTable implements AcceptorTable {
         return new RocksTable(identity, RocksEngine.open(directory, identity, SIZES, ACCEPTED));
     }
 
+    /** Opens an engine that nobody uses, and changes none of its files. */
+    static RocksTable openToRead(Path directory, StoreIdentity identity) throws IOException {
+        return new RocksTable(identity, RocksEngine.openToRead(directory, identity, ACCEPTED));
+    }
+
+    @Override
+    public long lastCommit() throws IOException {
+        try (ReadOptions options = new ReadOptions()) {
+            return readState(options).commit();
+        } catch (RocksDBException e) {
+            throw RocksEngine.failed("cannot be read", e);
+        }
+    }
+
     @Override
     public Loaded load() throws IOException {
         try (ReadOptions all = new ReadOptions().setFillCache(false).setVerifyChecksums(true)
                 .setReadaheadSize(READ_AHEAD_BYTES)) {
             StateRecords records = readState(all);
             AcceptorRecovery recovery = records.recovery(identity.storageId());
-            promised = recovery.promised();
             AcceptedPages pages = new AcceptedPages();
             try (RocksIterator iterator = db.newIterator(accepted, all)) {
                 iterator.seek(StateRecords.number(recovery.trimPoint() + 1));

@@ -241,13 +241,21 @@ public final class CatchUpClient {
         }
     }
 
-    /** @param next the instance that the learner needed when the skip was allowed, and must still need (rule K6) */
+    /**
+     * Has the learner skip to a snapshot, and returns whether it did. Any thread but the loop's may call it.
+     *
+     * @param next the instance that the learner needed when the skip was allowed, and must still need (rule K6)
+     * @throws IllegalArgumentException if the snapshot is damaged
+     */
+    public boolean restore(LearnerSnapshot snapshot, long next) {
+        LogState state = learner.read(snapshot);
+        return loop.call((now, effects) -> learner.progress().next() == next
+                && learner.restore(snapshot, state, effects).accepted(), LOOP_NANOS_MAX);
+    }
+
     private void takeSnapshot(String peer, long instance, long next) throws InterruptedException {
         try {
-            LearnerSnapshot snapshot = calls.at(peer).beginning(instance);
-            LogState state = learner.read(snapshot);
-            if (loop.call((now, effects) -> learner.progress().next() == next
-                    && learner.restore(snapshot, state, effects).accepted(), LOOP_NANOS_MAX)) {
+            if (restore(calls.at(peer).beginning(instance), next)) {
                 catchUp.onRestored();
             }
         } catch (IOException | IllegalArgumentException e) {

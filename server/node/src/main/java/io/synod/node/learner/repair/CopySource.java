@@ -1,6 +1,7 @@
 package io.synod.node.learner.repair;
 
 import io.synod.learner.output.Delivered;
+import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.view.CatchUpProgress;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.record.LogPart;
@@ -83,6 +84,21 @@ final class CopySource {
             catchUp.learn(learner.log().logId(), progress.next(), batches);
         }
         return !batches.isEmpty();
+    }
+
+    /**
+     * Lets a learner that went back to nothing, for want of a snapshot, begin at the snapshot of its own remnant. That
+     * deletes no instance (rule K6). Returns whether the learner has done so.
+     */
+    boolean beginAtSnapshot() throws IOException {
+        LearnerSnapshot snapshot =
+                learner.log().last() == 0 && copy.holding().first() > 1 ? copy.newestSnapshot() : null;
+        if (snapshot == null) {
+            return false;
+        }
+        hideLaterErasures();
+        // The snapshot may name a former log, which this log has taken over.
+        return catchUp.restore(new LearnerSnapshot(snapshot.instance(), learner.log().logId(), snapshot.state()), 1);
     }
 
     /** The learner carries these erasures out when it reaches them, and no reader may get their values until then. */

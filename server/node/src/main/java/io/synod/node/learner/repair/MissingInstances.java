@@ -5,18 +5,20 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
+import io.synod.node.learner.storage.DroppedFiles;
 import io.synod.node.learner.storage.Remnants;
 import io.synod.node.learner.storage.StoreCopy;
+import io.synod.node.learner.storage.StoreHealing;
 import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.node.policy.repair.HealingStep;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Holding;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +53,10 @@ public final class MissingInstances implements Need {
 
     private static final Logger logger = Logger.of(MissingInstances.class);
 
+    private static final String DROPPED = "dropped files";
+
+    private final Path data;
+    private final StoreHealing store;
     private final ErasureWalk learner;
     private final DeliveredLog log;
     private final PeerHoldings holdings;
@@ -60,26 +66,34 @@ public final class MissingInstances implements Need {
     private final Healer healer;
     private final Map<String, CopySource> remnants = new ConcurrentSkipListMap<>();
 
-    /** @param mayGrow says whether the learner knows its limits, and has room for earlier instances */
-    public MissingInstances(ErasureWalk learner, MaintenanceLock lock, PeerHoldings holdings, PeerCalls calls,
-            CatchUpClient catchUp, Opener opener, BooleanSupplier mayGrow) {
+    /**
+     * @param data the learner's data directory
+     * @param mayGrow says whether the learner knows its limits, and has room for earlier instances
+     */
+    public MissingInstances(Path data, ErasureWalk learner, MaintenanceLock lock, PeerHoldings holdings,
+            PeerCalls calls, CatchUpClient catchUp, Opener opener, BooleanSupplier mayGrow) {
+        this.data = data;
+        this.store = Objects.requireNonNull(learner.healing());
         this.learner = learner;
         this.log = learner.log();
         this.holdings = holdings;
         this.calls = calls;
         this.catchUp = catchUp;
         this.opener = opener;
-        this.healer = new Healer(Objects.requireNonNull(learner.healing()), lock, learner, holdings, mayGrow);
+        this.healer = new Healer(store, lock, learner, holdings, mayGrow);
     }
 
-    /** Opens the remnants in the learner's data directory, before the start. */
-    public void openRemnants(Path directory) throws IOException {
-        for (Path remnant : Remnants.in(directory)) {
+    /** Opens those remnants in the learner's data directory that are not open yet. */
+    public synchronized void openRemnants() throws IOException {
+        for (Path remnant : Remnants.in(data)) {
+            if (remnants.containsKey(remnant.toString()) || Files.notExists(remnant)) {
+                continue;
+            }
             try {
                 remnants.put(remnant.toString(), new CopySource(remnant, opener.open(remnant), healer, learner, catchUp,
                         this::erasuresInRemnants));
             } catch (IOException e) {
-                setAside(remnant, String.valueOf(e.getMessage()));
+                Remnants.setAside(data, remnant, String.valueOf(e.getMessage()));
             }
         }
     }
@@ -93,7 +107,8 @@ public final class MissingInstances implements Need {
     public List<String> sources(PeerAddresses peers) {
         Stream<String> useful = offers().entrySet().stream().filter(offer -> healer.next(offer.getValue()) != null)
                 .map(Map.Entry::getKey);
-        return Stream.concat(remnants.keySet().stream(), useful).toList();
+        Stream<String> dropped = store.droppedFiles().isEmpty() ? Stream.empty() : Stream.of(DROPPED);
+        return Stream.concat(Stream.concat(remnants.keySet().stream(), useful), dropped).toList();
     }
 
     private Map<String, Holding> offers() {
@@ -105,9 +120,13 @@ public final class MissingInstances implements Need {
 
     @Override
     public boolean take(String source) throws IOException, InterruptedException {
+        if (source.equals(DROPPED)) {
+            reviewDroppedFiles();
+            return false;
+        }
         CopySource remnant = remnants.get(source);
         if (remnant != null) {
-            return remnant.take() || dropIfSpent(remnant);
+            return remnant.take() || remnant.beginAtSnapshot() || dropIfSpent(remnant);
         }
         Holding offered = offers().get(source);
         HealingStep step = offered == null ? null : healer.next(offered);
@@ -115,22 +134,23 @@ public final class MissingInstances implements Need {
                 : (range, bytesMax) -> calls.at(source).records(log.logId(), range, bytesMax));
     }
 
-    /** Returns the instances of a remnant that the learner is meant to keep. */
-    private InstanceRanges wantedOf(CopySource remnant) {
+    /** Returns those of some instances that the learner is meant to keep. */
+    private InstanceRanges wantedOf(InstanceRanges instances) {
         Holding own = holdings.own();
         long unwanted = Math.max(own.wantsEarlier() ? 0 : own.first() - 1,
                 Math.min(own.first() - 1, own.lack().givenUpThrough()));
-        return remnant.copy().holding().sound().above(unwanted);
+        return instances.above(unwanted);
     }
 
     /** A remnant goes when the store has all of it that the learner is meant to keep. */
     private boolean dropIfSpent(CopySource remnant) throws IOException, InterruptedException {
-        if (!healer.isVerified(wantedOf(remnant))) {
+        if (!healer.isVerified(wantedOf(remnant.copy().holding().sound()))) {
             return false;
         }
         remnant.copy().close();
         if (remnant.copy().hasOtherInstances()) {
-            setAside(remnant.directory(), "it has instances of a former log that this log did not take over");
+            Remnants.setAside(data, remnant.directory(),
+                    "it has instances of a former log that this log did not take over");
         } else {
             Remnants.delete(remnant.directory());
             logger.info("The store has all that {} had, which is deleted now", remnant.directory());
@@ -139,11 +159,16 @@ public final class MissingInstances implements Need {
         return true;
     }
 
-    private static void setAside(Path remnant, String why) throws IOException {
-        Path aside = remnant.resolveSibling("set-aside-" + remnant.getFileName());
-        StoreFiles.move(remnant, aside);
-        logger.warn("A former state of the store stays in {}, since {}. No erasure reaches it, so delete it when nobody"
-                + " needs it", aside, why);
+    /** Dropped files go by the same rule as a remnant. Those that have come back become remnants. */
+    private void reviewDroppedFiles() throws IOException, InterruptedException {
+        List<DroppedFiles.Folder> spent = new ArrayList<>();
+        for (DroppedFiles.Folder folder : store.droppedFiles()) {
+            if (!store.lacksSnapshot() && healer.isVerified(wantedOf(folder.instances()))) {
+                spent.add(folder);
+            }
+        }
+        store.reviewDroppedFiles(spent);
+        openRemnants();
     }
 
     /** Returns the instance up to which all erasures are carried out in the remnants. */

@@ -160,6 +160,11 @@ public final class DurableLearnerStore implements LearnerStore {
     private LogTable.Loaded load(StoreDirectory opened) throws IOException {
         CommitMarks marks = CommitMarks.below(opened.engine(), opened.identity().tag());
         long reached = opened.reached(marks);
+        try (LogTable unchanged = logEngine.openToRead(opened.engine(), opened.identity())) {
+            opened.requireAllRecovered(unchanged.load().commit(), reached, marks);
+        }
+        notes = new StoreNotes(path, opened);
+        opened.useFormat();
         LogTable engine = logEngine.open(opened.engine(), opened.identity());
         table = engine;
         records.open(engine);
@@ -188,8 +193,7 @@ public final class DurableLearnerStore implements LearnerStore {
         lastCommit = loaded.commit();
         unfinished = Collections.unmodifiableNavigableMap(loaded.erasures());
         told = range.last();
-        StoreNotes remembered = new StoreNotes(path, opened);
-        notes = remembered;
+        StoreNotes remembered = Objects.requireNonNull(notes);
         records.begin(range, loaded.snapshots().keySet());
         StoreDamage noted = remembered.damage();
         if (noted != null) {

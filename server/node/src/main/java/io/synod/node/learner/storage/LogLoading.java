@@ -25,6 +25,13 @@ final class LogLoading {
     static LogTable.Loaded truncated(Path path, StoreDirectory opened, LogTable engine, LogTable.Loaded loaded,
             Continuation former) throws IOException {
         long last = former.lastOf(loaded.logId());
+        for (DroppedFiles.Folder folder : engine.droppedFiles()) {
+            // The new log's instances of the same numbers are no copies of those in the folder.
+            if (!folder.instances().above(last).isEmpty()) {
+                Remnants.setAside(path, folder.path(), "the new log does not take all its instances over");
+                engine.reviewDroppedFiles(List.of(folder));
+            }
+        }
         if (loaded.last() <= last) {
             return loaded;
         }

@@ -133,6 +133,14 @@ public interface LogTable extends AutoCloseable {
      */
     void whenUnreadable(BiConsumer<InstanceRanges, String> listener);
 
+    /** Returns the damaged and missing files that mendings have dropped. It does not wait for the disk. */
+    default List<DroppedFiles.Folder> droppedFiles() {
+        return List.of();
+    }
+
+    /** Makes {@link Remnants} of the dropped files that have come back, and deletes the folders that are spent. */
+    default void reviewDroppedFiles(List<DroppedFiles.Folder> spent) throws IOException {}
+
     /** Frees the disk space of cut instances where that is cheap. */
     void reclaim(long first);
 

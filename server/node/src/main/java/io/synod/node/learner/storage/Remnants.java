@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class Remnants {
 
     private static final Logger log = Logger.of(DurableLearnerStore.class);
-    private static final String PREFIX = "remnant-";
+    static final String PREFIX = "remnant-";
     /** A remnant has this name while it is made or deleted, so that it exists whole or not at all. */
     private static final String PARTIAL = "remnant.partial";
 
@@ -47,6 +47,18 @@ public final class Remnants {
             StoreFiles.move(remnant, partial);
         }
         StoreFiles.deleteTree(partial);
+    }
+
+    /**
+     * Leaves a folder with instances to the operator.
+     *
+     * @param path the learner's data directory
+     */
+    public static void setAside(Path path, Path folder, String why) throws IOException {
+        Path aside = path.resolve("set-aside-" + folder.getFileName());
+        StoreFiles.move(folder, aside);
+        log.warn("A former state of the store stays in {}, since {}. No erasure reaches it, so delete it when nobody"
+                + " needs it", aside, why);
     }
 
     /**

@@ -38,16 +38,18 @@ final class RocksLogTable implements LogTable {
     private static final byte[] NONE = {};
 
     private final MendableEngine engine;
+    private final DroppedFiles dropped;
     private final RocksLogExtent extent = new RocksLogExtent();
     private final RocksLogCommits commits;
     private final RocksLogUpkeep upkeep;
     /** Reads bypass the cache, because a record that is read once is not worth keeping in memory. */
     private final ReadOptions once = new ReadOptions().setFillCache(false);
 
-    private RocksLogTable(MendableEngine engine) {
+    private RocksLogTable(MendableEngine engine, DroppedFiles dropped) {
         this.engine = engine;
+        this.dropped = dropped;
         commits = new RocksLogCommits(engine.state(), extent);
-        upkeep = new RocksLogUpkeep(engine, extent);
+        upkeep = new RocksLogUpkeep(engine, extent, dropped);
     }
 
     /** Creates an empty engine that records the store's identity. */
@@ -57,12 +59,25 @@ final class RocksLogTable implements LogTable {
 
     /** Opens an existing engine. */
     static RocksLogTable open(Path directory, StoreIdentity identity) throws IOException {
-        return new RocksLogTable(MendableEngine.open(directory, identity, LOG_FAMILY, SNAPSHOTS_FAMILY));
+        DroppedFiles dropped = new DroppedFiles(directory);
+        dropped.load();
+        if (dropped.isAnyAwaited()) {
+            try (RocksLogTable unchanged = openToRead(directory, identity)) {
+                Loaded loaded = unchanged.load();
+                unchanged.engine.run("cannot list its files", open -> {
+                    dropped.rescue(open);
+                    // A store that has gone back lacks the instance after its last.
+                    dropped.keepUnknown(open, InstanceRanges.of(loaded.first(), loaded.last() + 1));
+                });
+            }
+        }
+        return new RocksLogTable(MendableEngine.open(directory, identity, LOG_FAMILY, SNAPSHOTS_FAMILY), dropped);
     }
 
     /** Opens an engine that nobody uses, and changes none of its files. */
     static RocksLogTable openToRead(Path directory, StoreIdentity identity) throws IOException {
-        return new RocksLogTable(MendableEngine.openToRead(directory, identity, LOG_FAMILY, SNAPSHOTS_FAMILY));
+        return new RocksLogTable(MendableEngine.openToRead(directory, identity, LOG_FAMILY, SNAPSHOTS_FAMILY),
+                new DroppedFiles(directory));
     }
 
     /** Implements {@link LogEngine#requireWhole}. */
@@ -151,6 +166,19 @@ final class RocksLogTable implements LogTable {
     }
 
     @Override
+    public List<DroppedFiles.Folder> droppedFiles() {
+        return dropped.folders();
+    }
+
+    @Override
+    public void reviewDroppedFiles(List<DroppedFiles.Folder> spent) throws IOException {
+        for (DroppedFiles.Folder folder : spent) {
+            dropped.delete(folder);
+        }
+        upkeep.rescueReturnedFiles();
+    }
+
+    @Override
     public void reclaim(long first) {
         upkeep.reclaim(first);
     }
@@ -192,6 +220,14 @@ final class RocksLogTable implements LogTable {
 
     @Override
     public void close() {
+        try {
+            if (!engine.isReadOnly() && dropped.isAnyAwaited()) {
+                // The closing would delete a file that was just put back, which the next opening is to find.
+                engine.run("cannot keep its files", open -> open.db().disableFileDeletions());
+            }
+        } catch (IOException e) {
+            logger.warn("The store is closed without regard for files that were put back: {}", e.toString());
+        }
         engine.close();
         once.close();
         commits.close();

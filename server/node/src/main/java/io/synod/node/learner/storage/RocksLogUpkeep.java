@@ -46,6 +46,7 @@ final class RocksLogUpkeep {
 
     private final MendableEngine engine;
     private final RocksLogExtent extent;
+    private final DroppedFiles dropped;
     private final FileMending.Family log = new Instances();
     private final FileMending.Family snapshots = new Snapshots();
     private final FileMending mending;
@@ -55,7 +56,8 @@ final class RocksLogUpkeep {
     private volatile InstanceRanges filled = InstanceRanges.NONE;
     private volatile BiConsumer<InstanceRanges, String> listener = (instances, what) -> {};
 
-    RocksLogUpkeep(MendableEngine engine, RocksLogExtent extent) {
+    RocksLogUpkeep(MendableEngine engine, RocksLogExtent extent, DroppedFiles dropped) {
+        this.dropped = dropped;
         this.engine = engine;
         this.extent = extent;
         mending = new FileMending(engine, List.of(log, snapshots));
@@ -88,6 +90,7 @@ final class RocksLogUpkeep {
     }
 
     synchronized long mendOtherFiles() throws IOException, InterruptedException {
+        rescueReturnedFiles();
         long bytes = engine.mendOwnFiles();
         mendAfterCompaction();
         mend(snapshots, 0, Long.MAX_VALUE);
@@ -105,6 +108,7 @@ final class RocksLogUpkeep {
     private void mendAfterCompaction() throws IOException, InterruptedException {
         String error = engine.takeFailedCompaction();
         if (!error.isEmpty()) {
+            rescueReturnedFiles();
             var unused = mending.mendAfter(error);
         }
     }
@@ -181,6 +185,8 @@ final class RocksLogUpkeep {
             purge.deleteBelow(open.family(LOG), first);
         });
         lostSnapshots.clear();
+        rescueReturnedFiles();
+        dropped.purge();
         return engine.use("cannot purge its files", open -> open.purge().finish());
     }
 
@@ -215,6 +221,11 @@ final class RocksLogUpkeep {
         Activities.record("retention", System.nanoTime() - begunNanos);
     }
 
+    /** A copy, a purge and a reopening each make RocksDB delete the files that it does not list. */
+    void rescueReturnedFiles() throws IOException {
+        engine.run("cannot list its files", dropped::rescue);
+    }
+
     /** Does work that can be repeated, and mends each damaged file that fails it. */
     void despiteDamage(String failure, MendableEngine.Task<InterruptedException> task)
             throws IOException, InterruptedException {
@@ -225,6 +236,7 @@ final class RocksLogUpkeep {
     }
 
     private <T> T despiteDamage(Attempt<T> attempt) throws IOException, InterruptedException {
+        rescueReturnedFiles();
         Set<String> errors = new HashSet<>();
         for (int fruitless = 0;;) {
             try {
@@ -262,6 +274,11 @@ final class RocksLogUpkeep {
         public void losing(InstanceRanges instances, String damage) {
             listener.accept(instances, damage);
         }
+
+        @Override
+        public void dropping(RocksEngine open, List<String> files, InstanceRanges lost) throws IOException {
+            dropped.keep(open, files, lost);
+        }
     }
 
     private final class Snapshots implements FileMending.Family {
@@ -287,6 +304,12 @@ final class RocksLogUpkeep {
             logger.warn("The snapshots at {} are dropped: {}", instances.inWords(), damage);
             extent.snapshots().stream().filter(instances::contains).forEach(lostSnapshots::add);
             extent.snapshots().removeIf(instances::contains);
+        }
+
+        /** A learner that goes back for want of a snapshot may need these files to reach its last instance again. */
+        @Override
+        public void dropping(RocksEngine open, List<String> files, InstanceRanges lost) throws IOException {
+            dropped.keep(open, files, InstanceRanges.of(Math.max(1, extent.last()), extent.last()));
         }
     }
 }

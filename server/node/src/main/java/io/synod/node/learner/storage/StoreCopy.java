@@ -2,6 +2,7 @@ package io.synod.node.learner.storage;
 
 import io.synod.backup.BackupLayout;
 import io.synod.learner.output.Delivered;
+import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.protocol.InstanceRanges;
@@ -120,6 +121,12 @@ public final class StoreCopy implements AutoCloseable {
             holes = holes.union(InstanceRanges.of(instance, instance));
             return null;
         }
+    }
+
+    /** Returns the newest snapshot of the learner's log that no erasure has yet to reach; null for none. */
+    public synchronized @Nullable LearnerSnapshot newestSnapshot() throws IOException {
+        Long instance = isClosed ? null : loaded.snapshots().floorKey(erasedThrough());
+        return instance == null ? null : LogRecords.snapshot(instance, table.readSnapshot(instance));
     }
 
     @Override

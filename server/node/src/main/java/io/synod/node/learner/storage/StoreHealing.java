@@ -129,6 +129,16 @@ public final class StoreHealing {
         return damage.holes();
     }
 
+    /** See {@link LogTable#droppedFiles}. */
+    public List<DroppedFiles.Folder> droppedFiles() {
+        return records.droppedFiles();
+    }
+
+    /** See {@link LogTable#reviewDroppedFiles}. It may run beside an erasure. */
+    public void reviewDroppedFiles(List<DroppedFiles.Folder> spent) throws IOException, InterruptedException {
+        records.use(engine -> engine.reviewDroppedFiles(spent));
+    }
+
     /** Returns how many damaged snapshots were dropped since the start. */
     public long droppedSnapshots() {
         return droppedSnapshots.get();

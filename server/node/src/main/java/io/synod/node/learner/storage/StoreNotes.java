@@ -27,7 +27,7 @@ final class StoreNotes {
 
     private static final Logger log = Logger.of(DurableLearnerStore.class);
 
-    private static final String UNREADABLE = "unreadable";
+    static final String UNREADABLE = "unreadable";
     private static final Pattern HOLES = Pattern.compile("\\[([0-9,-]+)] ");
 
     private final Path path;

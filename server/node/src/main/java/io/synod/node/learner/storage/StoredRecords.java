@@ -251,6 +251,11 @@ final class StoredRecords {
         }
     }
 
+    List<DroppedFiles.Folder> droppedFiles() {
+        LogTable engine = table;
+        return engine == null ? List.of() : engine.droppedFiles();
+    }
+
     private LogTable openEngine() throws IOException {
         LogTable engine = table;
         if (engine == null || closed) {

@@ -87,6 +87,7 @@ class AcceptorFlipsTests {
             recovered = bench.recovered;
         } catch (StoreUnusableException e) {
             flip.requireNamedIn(e, REMEDY);
+            flip.requireEngineUnchanged();
             assertThatThrownBy(() -> StoreBench.open(flip.directory()).close()).as("the next start")
                     .isInstanceOf(StoreUnusableException.class);
             return;
@@ -98,6 +99,19 @@ class AcceptorFlipsTests {
     @Test
     void aFlipInAnyKindOfFileIsRefusedByNameOrChangesNothing() throws IOException {
         new BitFlips(killed, this::start).inEach(FileKind.OF_A_STORE);
+    }
+
+    @Test
+    void aWriteAheadLogThatComesBackAfterARefusedStartIsUsed() throws IOException {
+        Path log = newestLog(killed);
+        Path away = Files.move(log, directory.resolve("away"));
+        assertThatThrownBy(() -> StoreBench.open(killed).close()).isInstanceOf(StoreUnusableException.class);
+
+        Files.move(away, log);
+
+        try (StoreBench bench = StoreBench.open(killed)) {
+            assertThat(bench.recovered).isEqualTo(written.recovery());
+        }
     }
 
     /** RocksDB would forget a sorted file and its votes, and still find the last commit in its log of writes. */

@@ -101,6 +101,7 @@ class LearnerFlipsTests {
             }
         } catch (StoreUnusableException e) {
             flip.requireNamedIn(e, REMEDY);
+            flip.requireEngineUnchanged();
             assertThatThrownBy(() -> StoreRig.open(flip.directory()).close()).as("the next start")
                     .isInstanceOf(StoreUnusableException.class);
         }
@@ -122,6 +123,21 @@ class LearnerFlipsTests {
         BitFlips flips = new BitFlips(killed, this::startAndRead);
         flips.inLastHeaders(Objects.requireNonNull(BitFlips.files(killed).get(FileKind.MANIFEST)).getLast(), 2);
         flips.inLastHeaders(StoreRig.file(killed, ".log"), 1);
+    }
+
+    @Test
+    void aRefusedStartLeavesTheWriteAheadLogAndUsesItOnceItIsSound() throws IOException {
+        Path log = StoreRig.file(killed, ".log");
+        new BitFlips(killed, flip -> {
+            assertThatThrownBy(() -> StoreRig.open(flip.directory()).close()).hasMessageContaining("cannot be read");
+            flip.requireEngineUnchanged();
+
+            Files.write(flip.file(), Files.readAllBytes(log));
+
+            try (StoreRig rig = StoreRig.open(flip.directory())) {
+                written.forEach(delivered -> assertThat(rig.store.read(delivered.instance())).isEqualTo(delivered));
+            }
+        }).at(log, 8 * 200);
     }
 
     /** Nothing but {@link CopyCheck} vouches for a store that a learner has set aside. */
@@ -156,6 +172,7 @@ class LearnerFlipsTests {
                 assertThat(rig.recovered.suspectLog()).isNotNull();
             } catch (StoreUnusableException e) {
                 assertThat(flip.file()).hasFileName("doubted");
+                flip.requireEngineUnchanged();
                 flip.requireNamedIn(e, REMEDY);
             }
         });

@@ -69,6 +69,7 @@ class LogMendingTests {
         rig.requireRecords(1, 33);
         assertThat(damaged).doesNotExist();
         assertThat(List.of(before, after)).allMatch(Files::exists);
+        rig.table.reviewDroppedFiles(rig.table.droppedFiles());
         assertThat(FileSearch.holding(store, rig.marker(14))).hasSize(1);
     }
 
@@ -180,6 +181,7 @@ class LogMendingTests {
         rig.table.mend(new Range(5, 5));
 
         assertThat(rig.scrub(1)).hasToString("5");
+        rig.table.purge();
         assertThat(FileSearch.holding(store, rig.marker(5))).isEmpty();
     }
 
@@ -201,6 +203,7 @@ class LogMendingTests {
         rig.restart();
         assertThat(rig.scrub(1)).isEqualTo(rig.dropped).hasToString(isAbove ? "11-13" : "1-10");
         rig.requireRecords(14, 513);
+        rig.table.reviewDroppedFiles(rig.table.droppedFiles());
         assertThat(FileSearch.holding(store, "<value 12>")).isEmpty();
     }
 
@@ -220,6 +223,7 @@ class LogMendingTests {
         rig.table.fill(rig.instances(20, 30));
         rig.restart();
         assertThat(rig.scrub(1)).hasToString("1-19,31-" + far);
+        rig.table.purge();
         assertThat(FileSearch.holding(store, rig.marker(5))).isEmpty();
     }
 
