@@ -48,6 +48,15 @@ public interface StreamCalls {
         }
     }
 
+    /** Thrown when the learner is reached, and says that it cannot answer now. */
+    final class NotReadyException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public NotReadyException(String message) {
+            super(message);
+        }
+    }
+
     /**
      * Returns the protocol level at which the learner reads the log; 0 if the learner's version does not support
      * streams.

@@ -40,7 +40,7 @@ class SubmitHandlersTests {
     private CompletableFuture<ValueOutcome> outcome = new CompletableFuture<>();
     private final ByteBudget budget = new ByteBudget(2 * VALUE_BYTES_MAX);
     private final SubmitHandlers handlers = new SubmitHandlers(this::submit,
-            new MemoryCluster().submissions(), new OldKeys(List::of), VALUE_BYTES_MAX, budget,
+            new MemoryCluster().submissions(), new OldKeys(List::of, () -> false, 0), VALUE_BYTES_MAX, budget,
             Duration.ofMillis(10), JsonMapper.shared());
     private final CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, List.of(), List.of()),
             List.of(new Binding(SubmitApi.VALUE, handlers::value)));

@@ -97,6 +97,10 @@ public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
                 || answer.status() == HttpURLConnection.HTTP_FORBIDDEN && streamLevel() > 0) {
             return StreamCalls.super.findKeys(keys);
         }
+        if (answer.status() == HttpURLConnection.HTTP_UNAVAILABLE
+                || answer.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
+            throw new NotReadyException(refusal(answer.status(), answer.body()));
+        }
         if (answer.status() != HttpURLConnection.HTTP_OK) {
             throw new IOException(refusal(answer.status(), answer.body()));
         }

@@ -137,7 +137,7 @@ public final class InProcessCluster implements AutoCloseable {
                         .map(peer -> "http://127.0.0.1:" + peer.getValue().getAddress().getPort())
                         .collect(Collectors.joining(","))));
         if (name.startsWith("client")) {
-            properties.putAll(LoneNode.properties("transport.port=0", "client.deadline=" + WAIT_MAX));
+            LoneNode.properties("transport.port=0", "client.deadline=" + WAIT_MAX).forEach(properties::putIfAbsent);
         }
         running.put(name, ServerNode.start(properties));
     }

@@ -68,7 +68,7 @@ class SubmitWebSocketTests {
         @Bean
         @Primary
         Submitters testSubmitters(BlockingQueue<Submitted> submitted, Submissions submissions) {
-            return new Submitters(submissions, new OldKeys(List::of),
+            return new Submitters(submissions, new OldKeys(List::of, () -> false, 0),
                     (values, keys, outcomes) -> submitted.add(new Submitted(values, keys, outcomes)), 65_536, 32 << 20);
         }
     }
@@ -298,7 +298,8 @@ class SubmitWebSocketTests {
     @Test
     void valuesThatAreSubmittedTogetherFitIntoTheQueue() {
         Submitters few =
-                new Submitters(new MemoryCluster().submissions(), new OldKeys(List::of), (_, _, _) -> {}, 5, 100);
+                new Submitters(new MemoryCluster().submissions(), new OldKeys(List::of, () -> false, 0),
+                        (_, _, _) -> {}, 5, 100);
         List<Bytes> values = bytes("a", "b", "c", "d", "e", "x".repeat(60), "f");
         assertThat(few.endOfSlice(values, 0, false)).isEqualTo(2);
         assertThat(few.endOfSlice(values, 4, false)).isEqualTo(5);

@@ -45,7 +45,7 @@ public final class ClientPart implements RolePart {
     public ClientPart(NodeDescription description, Node node, EventLoop loop, Client role,
             Supplier<List<StreamCalls>> learners) {
         this.settings = settings(description);
-        this.oldKeys = new OldKeys(learners);
+        this.oldKeys = new OldKeys(learners, new LearnerPing(node, loop), settings.deadlineNanos());
         this.probe = new ClientProbe(role, description.quorums());
         this.submissions =
                 new Submissions(role, loop, settings.deadlineNanos(), () -> node.memberships().logId(), learners);
@@ -113,5 +113,15 @@ public final class ClientPart implements RolePart {
     @Override
     public OutputSink outputs() {
         return OutputSink.toAll(List.of(submissions, statusLogger));
+    }
+
+    @Override
+    public void start() {
+        oldKeys.start();
+    }
+
+    @Override
+    public void stop() {
+        oldKeys.stop();
     }
 }

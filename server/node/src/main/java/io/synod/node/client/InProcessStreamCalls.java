@@ -57,7 +57,7 @@ public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls.I
         try {
             return checks.findKeys(keys);
         } catch (ProblemException e) {
-            throw new IOException(e.getMessage(), e);
+            throw new NotReadyException(String.valueOf(e.getMessage()));
         }
     }
 

@@ -54,6 +54,7 @@ import io.synod.node.learner.repair.MissingLimits;
 import io.synod.node.learner.repair.MissingOrigins;
 import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.learner.repair.Repairer;
+import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.KeptRetention;
@@ -266,8 +267,11 @@ public final class LearnerPart implements RolePart {
         KeyIndex onDisk = !configuration.isDurable() || configuration.keysKeptFor().isZero() ? null
                 : new KeyIndex(log, index, configuration.directory(), platform.indexEngine(),
                         configuration.keysKeptFor(), scheduler());
-        return new KeyLookup(log, onDisk, readIndexes, store().stored() > 0 && configuration.continuation() == null,
-                scheduler());
+        // Level 6 and the scrub came with the index, so each of them proves that a missing index was lost.
+        boolean mayBeUpgraded = store().stored() > 0 && configuration.continuation() == null
+                && role().logState().nextLevel() < Levels.BARE_CHECKPOINTS
+                && !Scrubber.hasRunIn(configuration.directory());
+        return new KeyLookup(log, onDisk, readIndexes, mayBeUpgraded, scheduler());
     }
 
     private long givenUpThrough() {

@@ -15,6 +15,7 @@ import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,7 @@ class OldKeysTests {
 
     private final StreamCalls own = mock(StreamCalls.InThisProcess.class);
     private final StreamCalls other = mock(StreamCalls.class);
-    private final OldKeys keys = new OldKeys(() -> List.of(other, own));
+    private final OldKeys keys = new OldKeys(() -> List.of(other, own), () -> false, 0);
 
     private @Nullable ValueOutcome retry() throws InterruptedException {
         return keys.outcomeOf(KEY, () -> VALUE);
@@ -55,10 +56,32 @@ class OldKeysTests {
     }
 
     @Test
-    void valuesGoOnAtAServiceThatHasNeverReachedALearner() throws Exception {
-        when(own.findKeys(any())).thenThrow(new IOException("no quorum"));
-        when(other.findKeys(any())).thenThrow(new IOException("it cannot be reached"));
+    void aServiceThatHasNeverReachedALearnerWaitsAndThenSubmitsNothing() throws Exception {
+        IOException down = new IOException("it cannot be reached");
+        when(own.findKeys(any())).thenThrow(new StreamCalls.NotReadyException("no quorum"));
+        when(other.findKeys(any())).thenThrow(down, down).thenReturn(FOUND);
 
-        assertThat(retry()).isNull();
+        assertThat(retry()).asString().contains("NOT_SENT", "it cannot be reached");
+        OldKeys patient = new OldKeys(() -> List.of(other, own), () -> false, TimeUnit.MINUTES.toNanos(1));
+        assertThat(patient.outcomeOf(KEY, () -> VALUE)).isEqualTo(new ValueOutcome.Decided(LOG, 5, 1));
+    }
+
+    @Test
+    void onlyALastingLackOfHttpToARunningLearnerEndsTheWaitAndNeverAKnownNeed() {
+        long grace = LookupNeed.HTTP_GRACE_NANOS;
+        LookupNeed need = new LookupNeed();
+        need.onNoAnswer(true, 0);
+        need.onNoAnswer(false, grace);
+        need.onNoAnswer(true, 2 * grace);
+        need.onNoAnswer(true, 3 * grace - 1);
+        assertThat(need.state()).isEqualTo(LookupNeed.State.UNKNOWN);
+        need.onNoAnswer(true, 3 * grace);
+        need.onNoAnswer(false, 4 * grace);
+        assertThat(need.state()).isEqualTo(LookupNeed.State.NONE);
+
+        need.onAnswer(true);
+        need.onNoAnswer(true, 5 * grace);
+        need.onNoAnswer(true, 9 * grace);
+        assertThat(need.state()).isEqualTo(LookupNeed.State.NEEDED);
     }
 }

@@ -45,7 +45,7 @@ public final class KeyLookup implements AutoCloseable {
 
     /**
      * @param index null if this learner keeps none
-     * @param mayBeUpgraded whether a version without the index may have written the store. Writers then do not wait
+     * @param mayBeUpgraded whether only versions without the index have run on the store. Writers then do not wait
      *     for the first index, or the upgrade of a large log would stop them
      */
     public KeyLookup(DeliveredLog log, @Nullable KeyIndex index, ReadIndexes readIndexes, boolean mayBeUpgraded,
@@ -81,20 +81,21 @@ public final class KeyLookup implements AutoCloseable {
     /**
      * Answers a client's question, within about two seconds.
      *
-     * @throws ProblemException if this learner has not yet heard where the log ends
+     * @throws ProblemException if this learner does not know where the log ends
      */
     public KeyFindings find(List<Digest> keys) throws InterruptedException {
         if (index == null) {
             return KeyFindings.none(log.logId(), KeyFindings.State.NO_INDEX);
         }
-        if (!isNeeded && !hasCaughtUp) {
+        if (!isNeeded && (!hasCaughtUp || log.paused() != null || log.stopped() != null)) {
             var unused = readIndexes.await(WAIT_MILLIS);
             hasCaughtUp = true;
         }
         if (!isNeeded) {
             return KeyFindings.none(log.logId(), KeyFindings.State.NEEDLESS);
         }
-        Map<Digest, KeyOriginal> found = findIfCurrent(keys);
+        // A question without keys asks only for the need, and must not begin an index in a log that has no keys.
+        Map<Digest, KeyOriginal> found = keys.isEmpty() ? Map.of() : findIfCurrent(keys);
         found = found != null ? found : awaitAndFind(keys);
         return found == null ? KeyFindings.none(log.logId(), KeyFindings.State.BEHIND)
                 : new KeyFindings(log.logId(), KeyFindings.State.SEARCHED, found);
@@ -127,7 +128,7 @@ public final class KeyLookup implements AutoCloseable {
         Map<Digest, KeyOriginal> found = search(keys, last);
         if (found == null) {
             warn("Values with idempotency keys wait, or go to another learner, since the index of keys has not reached"
-                    + " instance " + last + ", or the first value of a key cannot be read");
+                    + " instance " + last + ", or a part of the log is not healed yet");
             scheduler.sleep(FAILED_PAUSE);
         }
         return found;

@@ -119,14 +119,14 @@ public final class KeyIndex implements AutoCloseable {
     /**
      * Returns the originals of those keys that are more than halfway to being forgotten by the log's table.
      *
-     * @return null if the index does not reach the instance {@code through}, or an original cannot be read now
+     * @return null if the index lacks keys up to the instance {@code through}, or an original cannot be read now
      */
     public @Nullable Map<Digest, KeyOriginal> find(List<Digest> keys, long through, SessionLimits limits) {
         Map<Digest, KeyTable.Place> places = new HashMap<>();
         lock.readLock().lock();
         try {
             KeyTable now = usable();
-            if (now == null || now.next() <= through) {
+            if (now == null || now.next() <= through || lacksKeys(now)) {
                 return null;
             }
             for (Digest key : keys) {
@@ -146,6 +146,11 @@ public final class KeyIndex implements AutoCloseable {
         } finally {
             lock.readLock().unlock();
         }
+    }
+
+    /** The keys of a hole that no member can fill are lost with their values, so no writer waits for those. */
+    private boolean lacksKeys(KeyTable now) {
+        return now.cutAt > log.first() || now.hole >= log.first() && !log.cluster().isLost(now.hole);
     }
 
     /** An erased value has left its digests in its batch (rule E4). */
@@ -264,7 +269,9 @@ public final class KeyIndex implements AutoCloseable {
                 bytes += delivered.batch().length();
             }
         } catch (RecordDamagedException e) {
-            now.hole = now.hole > 0 ? now.hole : next;
+            if (now.hole == 0) {
+                now.hole = next;
+            }
             next = Math.max(next, e.hole().last()) + 1;
         } catch (ProblemException ignored) {
             // The store cannot open a file for now, and the next step tries again.

@@ -60,7 +60,7 @@ final class KeyTable implements AutoCloseable {
     /** The first instance if the learner lacked the earlier ones, and otherwise 0. */
     final long cutAt;
     /** The first instance that could not be read; 0 if there is none. */
-    long hole;
+    volatile long hole;
 
     private final IndexEngine engine;
     private final List<Segment> segments = new CopyOnWriteArrayList<>();

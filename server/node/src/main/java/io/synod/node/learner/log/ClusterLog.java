@@ -44,6 +44,11 @@ public final class ClusterLog {
         return givenUp.get();
     }
 
+    /** Returns whether no learner has a kept instance, or an operator has given it up. */
+    public boolean isLost(long instance) {
+        return givenUp().contains(instance) || lost.get().contains(instance);
+    }
+
     /** Returns the first instance that the cluster keeps, or {@link KeptBeginning#UNKNOWN}. */
     public long first() {
         return Math.min(beginning.getAsLong(), log.first());

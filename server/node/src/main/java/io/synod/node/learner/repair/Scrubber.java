@@ -55,9 +55,18 @@ public final class Scrubber implements Need {
         this.lock = lock;
         this.repairer = repairer;
         this.scheduler = scheduler;
-        this.note = directory.resolve(BackupLayout.STORE).resolve("scrub");
+        this.note = noteIn(directory);
         this.notedNanos = scheduler.nanoTime();
         this.scrub = new Scrub(pace, noted(note), notedNanos);
+    }
+
+    private static Path noteIn(Path directory) {
+        return directory.resolve(BackupLayout.STORE).resolve("scrub");
+    }
+
+    /** Returns whether a scrub has ever noted its progress in a learner's data directory. */
+    public static boolean hasRunIn(Path directory) {
+        return !Files.notExists(noteIn(directory));
     }
 
     private static Scrub.Progress noted(Path note) {
