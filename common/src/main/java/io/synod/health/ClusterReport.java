@@ -64,7 +64,8 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
      * A learner that lags still counts as healthy.
      */
     public boolean isHealthy() {
-        return takesValues() && services.stream().allMatch(ServiceReport::isHealthy) && history().problem().isEmpty();
+        return takesValues() && services.stream().allMatch(ServiceReport::isHealthy) && history().problem().isEmpty()
+                && history().difference().isEmpty();
     }
 
     /** Counts the copies of the log. */

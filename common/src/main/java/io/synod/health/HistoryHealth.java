@@ -18,14 +18,19 @@ import org.jspecify.annotations.Nullable;
 /** Counts the copies of the log from the learners' reports, and says in words what is lacked. Immutable. */
 public final class HistoryHealth {
 
+    private static final String KEEP_ALL =
+            " Keep every data directory, since each may have values that the others lack.";
+
     private final Map<String, Holding> holdings = new LinkedHashMap<>();
     /** The learners that do not answer or have stopped. */
     private final List<String> silent = new ArrayList<>();
     /** The learners of an earlier version, which do not say what they hold. */
     private final List<String> older = new ArrayList<>();
+    private final List<ServiceReport> learners;
     private final Census census;
 
     HistoryHealth(List<ServiceReport> learners) {
+        this.learners = learners;
         for (ServiceReport learner : learners) {
             Holding holding = holdingIn(learner.view());
             if (learner.absence() != null || learner.hasStopped()) {
@@ -46,6 +51,37 @@ public final class HistoryHealth {
         } catch (IllegalArgumentException | NoSuchElementException ofAnotherVersion) {
             return null;
         }
+    }
+
+    /** Says in sentences which learners have different values at one position (rule S13); empty if none has. */
+    public String difference() {
+        for (ServiceReport one : learners) {
+            if (one.view().text("/roles/learner/state").equals("HASH_DIFFERS")) {
+                return one.name() + " has stopped, because its log differs from another learner's." + KEEP_ALL;
+            }
+            Map<Long, String> own = hashesOf(one);
+            for (ServiceReport other : learners) {
+                if (!one.view().text("/roles/learner/logId").equals(other.view().text("/roles/learner/logId"))) {
+                    continue;
+                }
+                for (Map.Entry<Long, String> theirs : hashesOf(other).entrySet()) {
+                    if (!own.getOrDefault(theirs.getKey(), theirs.getValue()).equals(theirs.getValue())) {
+                        return one.name() + " and " + other.name() + " have different values at or before instance "
+                                + theirs.getKey() + "." + KEEP_ALL;
+                    }
+                }
+            }
+        }
+        return "";
+    }
+
+    private static Map<Long, String> hashesOf(ServiceReport learner) {
+        Map<Long, String> hashes = new LinkedHashMap<>();
+        ServiceView view = learner.view();
+        IntStream.iterate(0, i -> i + 1).mapToObj(i -> "/roles/learner/hashes/" + i)
+                .takeWhile(at -> !view.text(at + "/hash").isEmpty())
+                .forEach(at -> hashes.put(view.number(at + "/instance", 0), view.text(at + "/hash")));
+        return hashes;
     }
 
     public Census census() {

@@ -80,6 +80,9 @@ public record Verdict(Level level, String title, String text) {
             }
         }
         HistoryHealth history = now.history();
+        if (!history.difference().isEmpty()) {
+            return new Verdict(Level.BAD, "Logs differ.", history.difference());
+        }
         return history.lost().isEmpty() ? ofWorking(now, before, leader)
                 : new Verdict(Level.BAD, "History is lost.", history.problem());
     }

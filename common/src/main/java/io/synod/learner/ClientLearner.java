@@ -262,7 +262,7 @@ public final class ClientLearner implements Role {
         return new LearnerView(decisions.state(), decisions.detail(), null, logId(), StorageId.UNKNOWN, delivered(),
                 values, 0, level.present(), Math.max(decisions.known(), delivered()), decisions.acceptors().source(),
                 sessions.ids().size(), 0, decisions.window().bytes(), decisions.repairDelayMicros(),
-                decisions.acceptors().views(nowNanos), ErasureProgress.NONE,
+                decisions.acceptors().views(nowNanos), ErasureProgress.NONE, List.of(),
                 decisions.stats(instances, values, sessions.counters(), 0));
     }
 }

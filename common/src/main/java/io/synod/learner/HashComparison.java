@@ -2,7 +2,6 @@ package io.synod.learner;
 
 import io.synod.protocol.Ids;
 import io.synod.protocol.message.PrefixHash;
-import io.synod.protocol.message.Report;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Compares this learner's rolling hashes with those that other learners report (rule S13). If a majority of the
  * configured learners agrees on a different hash, this learner's log is wrong, and this learner stops. With few
  * learners, or with silent ones, there may be no majority for any hash. In that case any differing hash stops this
- * learner. It stops at once if all learners have reported. Otherwise it first gives the missing learners time to
- * report.
+ * learner. It first gives the missing learners time to report, and the others time to hear its own hash.
  */
 final class HashComparison {
 
@@ -22,11 +20,16 @@ final class HashComparison {
     private final Ids ids;
     private final int learners;
     private final long settleNanos;
+    private final boolean isHeardAfterStop;
     private final List<List<PrefixHash>> reported = new ArrayList<>();
 
+    /** A majority has had this learner's hash at this instance, whatever its learners have reported since. */
+    private long confirmed;
     private long suspectSinceNanos = NEVER;
 
-    HashComparison(int own, Ids ids, long settleNanos) {
+    /** @param isHeardAfterStop whether the others still get this learner's hashes once it has stopped */
+    HashComparison(int own, Ids ids, long settleNanos, boolean isHeardAfterStop) {
+        this.isHeardAfterStop = isHeardAfterStop;
         this.own = own;
         this.ids = ids;
         this.learners = ids.count();
@@ -39,14 +42,8 @@ final class HashComparison {
     /**
      * Records the hashes in another learner's report. They replace the hashes that this other learner reported before.
      */
-    void onReport(int learner, Report report) {
-        reported.set(learner, report.hashes());
-    }
-
-    /** Forgets what other learners reported. */
-    void forget() {
-        reported.replaceAll(former -> List.of());
-        suspectSinceNanos = NEVER;
+    void onReport(int learner, List<PrefixHash> hashes) {
+        reported.set(learner, hashes);
     }
 
     /**
@@ -60,6 +57,14 @@ final class HashComparison {
         boolean settled = suspectSinceNanos != NEVER && nowNanos - suspectSinceNanos >= settleNanos;
         boolean suspect = false;
         for (PrefixHash mine : kept) {
+            if (mine.instance() > confirmed && 2 * (1 + others(mine)) > learners) {
+                confirmed = mine.instance();
+            }
+        }
+        for (PrefixHash mine : kept) {
+            if (mine.instance() <= confirmed) {
+                continue;
+            }
             int known = 1;
             int same = 1 + others(mine);
             int otherMajority = 0;
@@ -71,13 +76,13 @@ final class HashComparison {
                             theirs.hash() == mine.hash() ? otherMajority : Math.max(otherMajority, others(theirs));
                 }
             }
-            if (same == known || 2 * same > learners) {
+            if (same == known) {
                 continue;
             }
             if (2 * otherMajority > learners) {
                 return describe(mine, same, known) + "; a majority of learners agrees on another";
             }
-            if (settled || known == learners) {
+            if (settled || (known == learners && isHeardAfterStop)) {
                 return describe(mine, same, known) + "; no majority of learners agrees";
             }
             suspect = true;

@@ -37,6 +37,7 @@ import io.synod.protocol.message.Leaving;
 import io.synod.protocol.message.Locate;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.Message;
+import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.ReadIndexResponse;
 import io.synod.protocol.message.Report;
@@ -484,6 +485,13 @@ public final class Learner implements Role {
             trim.onReport(from.id());
             leftovers.onReport(from.id(), report.held());
             completion.onLearner(from, nowNanos);
+        }
+    }
+
+    /** Takes the {@linkplain LogState#recentHashes recent hashes} of a peer from the service (rule S13). */
+    public void onRecentHashes(int peer, LogId log, List<PrefixHash> hashes) {
+        if (log.isKnown() && log.equals(logId())) {
+            reports.onRecentHashes(peer, hashes);
         }
     }
 

@@ -95,6 +95,7 @@ final class LearnerStatus {
                 decisions.repairDelayMicros(),
                 decisions.acceptors().views(nowNanos),
                 erasure,
+                delivery.state().recentHashes(),
                 delivery.stats(decisions));
     }
 

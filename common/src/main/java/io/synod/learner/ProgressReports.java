@@ -2,6 +2,7 @@ package io.synod.learner;
 
 import io.synod.learner.setup.LearnerSettings;
 import io.synod.learner.state.LogState;
+import io.synod.protocol.Ids;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.ProtocolLimits;
@@ -10,6 +11,7 @@ import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Report;
 import io.synod.role.Effects;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class ProgressReports {
 
     private static final long NOTHING_YET = -1;
+    /** Within this time, each service asks each peer for its recent hashes several times. */
+    private static final long RECENT_SETTLE_NANOS = TimeUnit.SECONDS.toNanos(15);
     /**
      * How long a learner keeps reporting that it holds nothing, as a multiple of a registration's lease. It repeats
      * this report because some copies may be lost.
@@ -42,6 +46,8 @@ final class ProgressReports {
     private StorageId storageId;
     private HashComparison comparison;
 
+    /** Compares the hashes that the service fetches from peers. Reports cover only every 1,024th instance. */
+    private HashComparison recent;
     private boolean compareDue;
     private boolean atOnce;
     private long reported = NOTHING_YET;
@@ -59,7 +65,7 @@ final class ProgressReports {
         this.settings = settings;
         this.random = random;
         this.storageId = storageId;
-        this.comparison = new HashComparison(settings.id(), settings.layout().learnerIds(), settings.leaseNanos());
+        beginComparisons();
     }
 
     /**
@@ -67,8 +73,14 @@ final class ProgressReports {
      */
     void use(LearnerSettings members) {
         settings = members;
-        comparison = new HashComparison(members.id(), members.layout().learnerIds(), members.leaseNanos());
+        beginComparisons();
         atOnce = true;
+    }
+
+    private void beginComparisons() {
+        Ids learners = settings.layout().learnerIds();
+        comparison = new HashComparison(settings.id(), learners, settings.leaseNanos(), true);
+        recent = new HashComparison(settings.id(), learners, RECENT_SETTLE_NANOS + settings.leaseNanos(), false);
     }
 
     void delivered(long instance) {
@@ -76,23 +88,35 @@ final class ProgressReports {
     }
 
     void onReport(int learner, Report report) {
-        comparison.onReport(learner, report);
+        comparison.onReport(learner, report.hashes());
         compareDue = true;
+    }
+
+    void onRecentHashes(int learner, List<PrefixHash> hashes) {
+        if (settings.layout().learnerIds().contains(learner)) {
+            recent.onReport(learner, hashes);
+            compareDue = true;
+        }
     }
 
     /** Forgets what other learners reported, because this learner has joined another log. */
     void forgetOthers() {
-        comparison.forget();
+        beginComparisons();
     }
 
     /** Compares the hashes if a comparison is due. Returns why this learner must stop; null if it may continue. */
     @Nullable
     String compare(LogState state, long nowNanos) {
-        if (!compareDue && nowNanos < comparison.nextDeadlineNanos()) {
+        if (!compareDue && nowNanos < settledNanos()) {
             return null;
         }
         compareDue = false;
-        return comparison.compare(state.hashes(), nowNanos);
+        String differs = comparison.compare(state.hashes(), nowNanos);
+        return differs != null ? differs : recent.compare(state.recentHashes(), nowNanos);
+    }
+
+    private long settledNanos() {
+        return Math.min(comparison.nextDeadlineNanos(), recent.nextDeadlineNanos());
     }
 
     /**
@@ -189,7 +213,7 @@ final class ProgressReports {
 
     long nextDeadlineNanos() {
         return switch (mode) {
-            case DURABLE -> Math.min(dueNanos, comparison.nextDeadlineNanos());
+            case DURABLE -> Math.min(dueNanos, settledNanos());
             case TAKING_BACK -> dueNanos;
             case ENDED -> Long.MAX_VALUE;
         };

@@ -357,6 +357,20 @@ class VerdictTests {
     }
 
     @Test
+    void s13LearnersOfOneLogMustHaveTheSameHashAtTheSameInstance() {
+        for (int id = 0; id < 2; id++) {
+            set("learner-" + id, "hashes/0/instance", 8 + id);
+            set("learner-" + id, "hashes/0/hash", id);
+        }
+        expect(GOOD, HEALTHY, true, true);
+        set("learner-1", "hashes/0/instance", 8);
+        expect(BAD, "Logs differ. learner-0 and learner-1 have different values at or before instance 8. Keep every"
+                + " data directory, since each may have values that the others lack.", true, false);
+        set("learner-1", "logId", "another");
+        assertThat(report().history().difference()).isEmpty();
+    }
+
+    @Test
     void nothingRunsOrAnswers() {
         String[] all = views.keySet().toArray(String[]::new);
         down(all);

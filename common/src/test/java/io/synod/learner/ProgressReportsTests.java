@@ -14,6 +14,8 @@ import io.synod.protocol.message.PrefixHash;
 import io.synod.protocol.message.Report;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rule S13, and what a learner reports. */
 class ProgressReportsTests {
@@ -91,6 +93,58 @@ class ProgressReportsTests {
         harness.forget();
         harness.pass(2_500 * MILLIS);
         assertThat(harness.sentToAcceptor(0, Report.class)).hasSizeBetween(1, 3);
+    }
+
+    private static List<PrefixHash> recent(LearnerHarness harness) {
+        return harness.learner().logState().recentHashes();
+    }
+
+    private static void fetched(LearnerHarness harness, int learner, PrefixHash hash) {
+        harness.learner().onRecentHashes(learner, LOG, List.of(hash));
+        harness.round();
+    }
+
+    @Test
+    void recentHashesOutlastTheNextInstances() {
+        LearnerHarness harness = harness(1);
+        List<PrefixHash> before = recent(harness);
+        assertThat(before).extracting(PrefixHash::instance).containsExactly(1_024L, 1_088L, 1_096L, 1_100L);
+        assertThat(before).startsWith(own(harness));
+
+        harness.decide(1_101, Bytes.EMPTY).round();
+
+        assertThat(recent(harness)).hasSize(5).containsAll(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aRecentHashWithoutAMajorityStopsTheLearnerOnceAllCouldAskForIt(int learners) {
+        LearnerHarness harness = harness(learners);
+        fetched(harness, 1, other(recent(harness).getLast()));
+        harness.pass(5 * LEASE);
+        assertThat(stopped(harness)).isFalse();
+        harness.pass(2 * LEASE);
+        assertThat(stopped(harness)).isTrue();
+    }
+
+    @Test
+    void aConfirmedLearnerGoesOnWhenTheRestOfItsMajorityIsFurtherOn() {
+        LearnerHarness harness = harness(3);
+        fetched(harness, 1, other(recent(harness).get(2)));
+        fetched(harness, 2, recent(harness).getLast());
+        fetched(harness, 2, new PrefixHash(1_200, 5));
+        harness.pass(10 * LEASE);
+        assertThat(stopped(harness)).isFalse();
+    }
+
+    @Test
+    void recentHashesOfAnotherLogOrOfNoMemberAreIgnored() {
+        LearnerHarness harness = harness(2);
+        PrefixHash differing = other(recent(harness).getLast());
+        harness.learner().onRecentHashes(1, new LogId(12), List.of(differing));
+        List.of(-63, -1, 0, 2, 65).forEach(learner -> fetched(harness, learner, differing));
+        harness.pass(10 * LEASE);
+        assertThat(stopped(harness)).isFalse();
     }
 
     @Test

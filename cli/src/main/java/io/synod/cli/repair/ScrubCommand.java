@@ -26,8 +26,9 @@ import picocli.CommandLine.Option;
         "Has the learners read all that they have stored, and heal what is damaged.",
         "Learners also do that by themselves, but more slowly. The command waits for the pass and for the healing. If "
                 + "it is interrupted, the learners go on.",
-        "The exit status is 0 if all damage is healed or given up, and 6 if no member has some instances. Otherwise it "
-                + "is 3 if a learner cannot scrub, 4 if one makes no progress, and 5 if one does not answer."
+        "The exit status is 0 if all damage is healed or given up, 1 if the learners' logs differ, and 6 if no member "
+                + "has some instances. Otherwise it is 3 if a learner cannot scrub, 4 if one makes no progress, and 5 "
+                + "if one does not answer."
 })
 public final class ScrubCommand extends Subcommand {
 
@@ -65,6 +66,10 @@ public final class ScrubCommand extends Subcommand {
         requireNoneWaits(cluster.history().census());
         if (!cluster.history().unavailable().isEmpty()) {
             failures.addFirst(cluster.unavailable());
+        }
+        String difference = cluster.history().difference();
+        if (!difference.isEmpty()) {
+            failures.addFirst(new CommandFailure(ExitStatus.FAILED, difference));
         }
         if (!failures.isEmpty()) {
             throw new CommandFailure(failures.getFirst().status(),

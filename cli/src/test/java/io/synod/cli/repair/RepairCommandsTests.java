@@ -115,15 +115,28 @@ class RepairCommandsTests {
         Holding waiting = new Holding(true, 1, 100, new Holding.Lack(InstanceRanges.NONE, 200, 0), Retention.ALL,
                 ChosenLimits.NONE, Retention.ALL, ChosenLimits.NONE);
         HoldingLines.of(waiting).forEach(replica.at("/history").putArray("holding")::add);
+
+        assertThat(scrub()).as("%s", said).isEqualTo(ExitStatus.GONE.code());
+        assertThat(said.toString()).contains("waits for instance 101");
+    }
+
+    @Test
+    void aScrubOfASoundStoreFailsIfItsLogDiffers() throws IOException {
+        lacks("");
+        replica.at("/roles/learner").put("state", "HASH_DIFFERS");
+
+        assertThat(scrub()).as("%s", said).isEqualTo(ExitStatus.FAILED.code());
+        assertThat(said.toString()).contains("its log differs");
+    }
+
+    private int scrub() throws IOException {
         replica.at("/history/scrub").put("found", "");
         replica.serve("/actuator/scrub", exchange -> {
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write("{\"pass\":1}".getBytes(StandardCharsets.UTF_8));
             exchange.close();
         });
-
-        assertThat(run("scrub")).as("%s", said).isEqualTo(ExitStatus.GONE.code());
-        assertThat(said.toString()).contains("waits for instance 101");
+        return run("scrub");
     }
 
     @Test

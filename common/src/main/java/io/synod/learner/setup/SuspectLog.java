@@ -22,7 +22,7 @@ public record SuspectLog(LearnerStopped.Reason reason, String detail) {
      * and the remedy.
      */
     public String text() {
-        return "its log is in doubt since an earlier run; start it on an empty directory, so that it takes the log from"
-                + " another learner: " + detail;
+        return "its log is in doubt since an earlier run; keep its directory, and start it on an empty directory, so"
+                + " that it takes the log from another learner: " + detail;
     }
 }

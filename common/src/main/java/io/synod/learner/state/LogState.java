@@ -260,4 +260,9 @@ public final class LogState {
     public List<PrefixHash> hashes() {
         return hash.kept();
     }
+
+    /** The rolling hashes at the position and at up to 62 earlier instances, by rising instance (rule S13). */
+    public List<PrefixHash> recentHashes() {
+        return hash.recent(position);
+    }
 }

@@ -16,6 +16,9 @@ import java.util.List;
 public final class RollingHash {
 
     private final ArrayDeque<PrefixHash> kept = new ArrayDeque<>();
+    /** For each number of trailing zeros, the newest instance with that number, and its hash. No snapshot has them. */
+    private final long[] recentInstances = new long[Long.SIZE];
+    private final long[] recentHashes = new long[Long.SIZE];
     private long hash;
 
     public RollingHash() {}
@@ -36,6 +39,8 @@ public final class RollingHash {
             h = BitMixer.mix(h ^ run.firstNumber());
         }
         hash = h;
+        recentInstances[Long.numberOfTrailingZeros(instance)] = instance;
+        recentHashes[Long.numberOfTrailingZeros(instance)] = h;
         if (instance % ProtocolLimits.HASH_INTERVAL_INSTANCES != 0) {
             return;
         }
@@ -48,6 +53,21 @@ public final class RollingHash {
     /** The hash after the last instance. */
     long current() {
         return hash;
+    }
+
+    /**
+     * Returns the hashes at the last instance and at the newest multiples of 2, 4, 8 and so on, oldest first. Learners
+     * that are near each other therefore have a recent instance in common, even if the log does not rest.
+     */
+    List<PrefixHash> recent(long last) {
+        List<PrefixHash> recent = new ArrayList<>();
+        for (long at = last; at > 0; at -= Long.lowestOneBit(at)) {
+            int zeros = Long.numberOfTrailingZeros(at);
+            if (at == last || recentInstances[zeros] == at) {
+                recent.addFirst(new PrefixHash(at, at == last ? hash : recentHashes[zeros]));
+            }
+        }
+        return recent;
     }
 
     /** Returns the recorded hashes, oldest first. */

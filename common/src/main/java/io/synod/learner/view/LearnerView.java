@@ -3,6 +3,7 @@ package io.synod.learner.view;
 import io.synod.learner.output.LearnerStopped;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
+import io.synod.protocol.message.PrefixHash;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param patienceMicros how long the learner waits for a missing instance to arrive before requesting it
  * @param acceptors the acceptors by id
  * @param erasure the log's last erasure, and the members that have not confirmed it
+ * @param hashes the recent rolling hashes, by rising instance; none for a client's learner, and before 0.7.0
  * @param counters the learner's counters
  */
 public record LearnerView(
@@ -47,6 +49,7 @@ public record LearnerView(
         long patienceMicros,
         List<AcceptorView> acceptors,
         ErasureProgress erasure,
+        List<PrefixHash> hashes,
         LearnerStats counters) {
 
     /** What a learner is doing. */
@@ -98,12 +101,13 @@ public record LearnerView(
 
     public LearnerView {
         acceptors = List.copyOf(acceptors);
+        hashes = List.copyOf(hashes);
     }
 
     /** Returns this view with another account of the damage. */
     public LearnerView withDamage(@Nullable String shown) {
         return new LearnerView(state, detail, shown, logId, storageId, delivered, values, held, level, known,
-                valueSource, sessions, keys, windowBytes, patienceMicros, acceptors, erasure, counters);
+                valueSource, sessions, keys, windowBytes, patienceMicros, acceptors, erasure, hashes, counters);
     }
 
     /** How many instances are known to be decided and not delivered. */

@@ -67,8 +67,8 @@ final class PeerApi {
                     .handledBy(served -> request -> server(served).stored(served.learner().held().holding(),
                             request.exchange())),
             call("GET", "/peer/holding", "readHolding", "What this learner holds, and by which limits").sealed()
-                    .handledBy(
-                            served -> request -> server(served).holding(served.learner().held(), request.exchange())),
+                    .handledBy(served -> request -> server(served)
+                            .holding(served.learner().repairs().holdings().answer(), request.exchange())),
             call("GET", "/peer/records", "transferRecords", "The end of a range, as it is stored").sealed()
                     .parameter(number(QUERY, "first", "The first instance of the range").required())
                     .parameter(number(QUERY, "last", "The last instance of the range").required())

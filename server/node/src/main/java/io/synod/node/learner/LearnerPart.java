@@ -248,7 +248,7 @@ public final class LearnerPart implements RolePart {
         repairer.add(new MissingOrigins(log, index, peers, origins::save));
         repairer.add(new MissingErasures(erasureRecord, log, store(), peers));
         PeerHoldings holdings =
-                new PeerHoldings(this::held, log, peers,
+                new PeerHoldings(this::held, role(), host.loop(), log, peers,
                         () -> host.memberships().get().newest().learners().stream().map(Member::id).toList());
         return new LearnerRepairs(repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
                 store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
@@ -489,7 +489,8 @@ public final class LearnerPart implements RolePart {
     public HeldLog held() {
         return new HeldLog(role().id(), log.logId(),
                 retention == null ? Holding.inMemory(log.first(), log.last())
-                        : retention.holding(catchUp.behindThrough(), givenUpThrough()));
+                        : retention.holding(catchUp.behindThrough(), givenUpThrough()),
+                List.of());
     }
 
     /** Checks and heals the stored log. */

@@ -57,7 +57,7 @@ final class PeerAnswer implements PeerExchange {
                 case "/peer/retention" -> server.retention(this);
                 case "/peer/stored" -> server.stored(learner.held().holding(), this);
                 case "/peer/records" -> server.records(number("first"), number("last"), number("bytes"), this);
-                case "/peer/holding" -> server.holding(learner.held(), this);
+                case "/peer/holding" -> server.holding(learner.repairs().holdings().answer(), this);
                 case "/peer/erasures" ->
                         server.erasures(learner.erasureRecord(), number("after"), number("through"), this);
                 case ORIGINS_PATH -> server.origins(number("first"), number("last"), this);

@@ -1,23 +1,31 @@
 package io.synod.node.learner.repair;
 
+import io.synod.learner.Learner;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.HeldLog;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerSource;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
+import io.synod.protocol.message.PrefixHash;
 import io.synod.retention.Census;
 import io.synod.retention.Holding;
+import io.synod.runtime.loop.Loop;
+import io.synod.runtime.loop.LoopUnavailableException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the other learners what they hold, every few seconds, and remembers their last answers. Thread-safe. */
+/**
+ * Asks the other learners what they hold, every few seconds, and remembers their last answers. The learner compares the
+ * hashes in those answers with its own. Thread-safe.
+ */
 public final class PeerHoldings implements Need {
 
     private enum Reply {
@@ -27,14 +35,21 @@ public final class PeerHoldings implements Need {
     /** @param held the last holding that the peer has given; null if it never has */
     private record Heard(Reply reply, @Nullable HeldLog held) {}
 
+    private static final long LOOP_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
+
     private final Supplier<HeldLog> own;
+    private final Learner learner;
+    private final Loop loop;
     private final DeliveredLog log;
     private final PeerCalls calls;
     private final Supplier<List<Integer>> members;
     private final Map<String, Heard> heard = new ConcurrentSkipListMap<>();
 
     /** @param members supplies the ids of the newest membership's learners */
-    public PeerHoldings(Supplier<HeldLog> own, DeliveredLog log, PeerCalls calls, Supplier<List<Integer>> members) {
+    public PeerHoldings(Supplier<HeldLog> own, Learner learner, Loop loop, DeliveredLog log, PeerCalls calls,
+            Supplier<List<Integer>> members) {
+        this.learner = learner;
+        this.loop = loop;
         this.own = own;
         this.log = log;
         this.calls = calls;
@@ -56,13 +71,31 @@ public final class PeerHoldings implements Need {
     @Override
     public boolean take(String source) throws IOException {
         try {
-            heard.put(source, new Heard(Reply.GIVEN, calls.at(source).held(log.logId())));
+            HeldLog held = calls.at(source).held(log.logId());
+            heard.put(source, new Heard(Reply.GIVEN, held));
+            if (!held.hashes().isEmpty()) {
+                // If the loop has no room now, it gets the hashes of the next answer.
+                var unused = loop.execute(
+                        (now, effects) -> learner.onRecentHashes(held.learner(), held.log(), held.hashes()));
+            }
             return false;
         } catch (IOException e) {
             Reply reply = e instanceof PeerSource.GoneException ? Reply.TOO_OLD : Reply.SILENT;
             heard.compute(source, (peer, last) -> new Heard(reply, last == null ? null : last.held));
             throw e;
         }
+    }
+
+    /** Returns this learner's answer to a peer. The call waits briefly for the loop, which has the hashes. */
+    public HeldLog answer() {
+        List<PrefixHash> hashes;
+        try {
+            hashes = loop.call((now, effects) -> learner.logState().recentHashes(), LOOP_NANOS_MAX);
+        } catch (LoopUnavailableException ignored) {
+            hashes = List.of();
+        }
+        HeldLog held = own.get();
+        return new HeldLog(held.learner(), held.log(), held.holding(), hashes);
     }
 
     /** Returns what this learner holds now. */
