@@ -4,14 +4,17 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.node.client.OldKeys;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.KeyIndex;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.stream.KeyFindings;
+import io.synod.storage.EngineFiles;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,8 +39,9 @@ class UnknownKeysTests {
     @TempDir
     private Path directory;
 
-    private InProcessCluster cluster(int level) throws IOException {
-        return new InProcessCluster(directory, Map.of(NodeType.ACCEPTOR, 1, NodeType.PROPOSER, 1, NodeType.LEARNER, 1),
+    private InProcessCluster cluster(int level, int learners) throws IOException {
+        return new InProcessCluster(directory,
+                Map.of(NodeType.ACCEPTOR, 1, NodeType.PROPOSER, 1, NodeType.LEARNER, learners),
                 "limits.keys-max=65536", "cluster.forming-level=" + level);
     }
 
@@ -60,7 +64,7 @@ class UnknownKeysTests {
     @ParameterizedTest
     @CsvSource({"6, false, BEHIND", "5, true, BEHIND", "5, false, SEARCHED"})
     void aLostIndexIsNotTakenForAnUpgrade(int level, boolean hasScrubbed, KeyFindings.State expected) throws Exception {
-        try (InProcessCluster cluster = cluster(level)) {
+        try (InProcessCluster cluster = cluster(level, 1)) {
             Path data = directory.resolve(LEARNER).resolve("learner");
             writeKeys(cluster);
             var _ = cluster.node(LEARNER).learner().repairCalls().scrub();
@@ -80,10 +84,39 @@ class UnknownKeysTests {
         }
     }
 
+    @Test
+    void anIndexThatWasMadeAroundAHoleIsBelievedOnlyOnceTheHoleIsHealed() throws Exception {
+        try (InProcessCluster cluster = cluster(Levels.OWN.highest(), 2)) {
+            Path data = directory.resolve(LEARNER).resolve("learner");
+            writeKeys(cluster);
+            // After a snapshot, a start does not go back to the hole.
+            LearnerPart learner = cluster.node(LEARNER).learner();
+            assertThat(cluster.node(LEARNER).loop().execute(learner.role()::takeSnapshot)).isTrue();
+            until(() -> !learner.store().snapshots().isEmpty());
+            cluster.stop(LEARNER);
+            StoreFiles.deleteTree(data.resolve(KeyIndex.DIRECTORY));
+            for (Path file : EngineFiles.files(data.resolve("store/engine"), ".sst")) {
+                String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
+                Files.writeString(file, bytes.replace("pay:0", "pay:?"), StandardCharsets.ISO_8859_1);
+            }
+            cluster.refuse("/peer/records", 503);
+
+            try (Logged logged = new Logged(KeyIndex.class.getName())) {
+                cluster.start(LEARNER);
+                until(() -> logged.text().contains("is ready"));
+            }
+            var _ = cluster.node(LEARNER).learner().readIndexes().await(60_000);
+            assertThat(find(cluster).state()).isEqualTo(KeyFindings.State.BEHIND);
+
+            cluster.serve("/peer/records");
+            until(() -> !find(cluster).originals().isEmpty());
+        }
+    }
+
     /** The learners of this cluster have no HTTP port at which a client would look for them. */
     @Test
     void aNewClientRefusesKeysWhileNoLearnerRunsButNotForWantOfHttp() throws Exception {
-        try (InProcessCluster cluster = cluster(Levels.OWN.highest())) {
+        try (InProcessCluster cluster = cluster(Levels.OWN.highest(), 1)) {
             List.of(LEARNER, "client-0").forEach(cluster::stop);
             cluster.start("client-0", "client.deadline=7s");
             OldKeys keys = cluster.node("client-0").client().oldKeys();
