@@ -63,7 +63,7 @@ public final class ScrubCommand extends Subcommand {
             progress.clear();
             running.removeIf(scrub -> hasEnded(scrub, cluster));
         }
-        requireNoneWaits(cluster.history().census());
+        requireNoneWaits(cluster);
         if (!cluster.history().unavailable().isEmpty()) {
             failures.addFirst(cluster.unavailable());
         }
@@ -80,12 +80,30 @@ public final class ScrubCommand extends Subcommand {
         return ExitStatus.OK.code();
     }
 
-    /** A learner that has gone back at its start has a sound store, and lacks the end of the log all the same. */
-    private void requireNoneWaits(Census census) {
-        census.holdings().stream().filter(held -> held.lack().behindThrough() > held.last())
-                .mapToLong(held -> held.last() + 1).filter(next -> !census.readable().contains(next)).max()
-                .ifPresent(next -> failures.add(new CommandFailure(ExitStatus.GONE, "a learner waits for instance "
-                        + next + ", which no answering learner has. 'synod repair --from' takes it from a backup")));
+    /**
+     * A learner that has gone back at its start has a sound store, and lacks the end of the log all the same. It may be
+     * about to take that end from a file that was put back.
+     */
+    private void requireNoneWaits(RepairedCluster cluster) {
+        long sinceNanos = System.nanoTime();
+        for (long awaited = awaitedIn(cluster.history().census()); awaited > 0;) {
+            if (System.nanoTime() - sinceNanos >= WatchedScrub.HOPELESS_MAX.toNanos()) {
+                failures.add(new CommandFailure(ExitStatus.GONE, "a learner waits for instance " + awaited
+                        + ", which no answering learner has. 'synod repair --from' takes it from a backup"));
+                return;
+            }
+            Pause.millis(LOOK_MILLIS);
+            cluster.lookAgain();
+            long before = awaited;
+            awaited = awaitedIn(cluster.history().census());
+            sinceNanos = awaited == before ? sinceNanos : System.nanoTime();
+        }
+    }
+
+    /** Returns the highest instance for which a learner waits, and which no learner has; 0 if there is none. */
+    private static long awaitedIn(Census census) {
+        return census.holdings().stream().filter(held -> held.lack().behindThrough() > held.last())
+                .mapToLong(held -> held.last() + 1).filter(next -> !census.readable().contains(next)).max().orElse(0);
     }
 
     private static WatchedScrub begin(NodeResponse learner, JsonCalls calls) {

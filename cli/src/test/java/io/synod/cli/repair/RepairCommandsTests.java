@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -111,10 +112,7 @@ class RepairCommandsTests {
 
     @Test
     void aScrubOfASoundStoreFailsWhileItsLearnerWaitsForWhatNobodyHas() throws IOException {
-        lacks("");
-        Holding waiting = new Holding(true, 1, 100, new Holding.Lack(InstanceRanges.NONE, 200, 0), Retention.ALL,
-                ChosenLimits.NONE, Retention.ALL, ChosenLimits.NONE);
-        HoldingLines.of(waiting).forEach(replica.at("/history").putArray("holding")::add);
+        waits();
 
         assertThat(scrub()).as("%s", said).isEqualTo(ExitStatus.GONE.code());
         assertThat(said.toString()).contains("waits for instance 101");
@@ -127,6 +125,27 @@ class RepairCommandsTests {
 
         assertThat(scrub()).as("%s", said).isEqualTo(ExitStatus.FAILED.code());
         assertThat(said.toString()).contains("its log differs");
+    }
+
+    @Test
+    void aScrubGivesAWaitingLearnerTimeToUseAFileThatWasPutBack() throws IOException {
+        waits();
+        CompletableFuture<Void> healed = CompletableFuture.runAsync(() -> {
+            while (!said.toString().contains("has read")) {
+                Thread.yield();
+            }
+            lacks("");
+        });
+
+        assertThat(scrub()).as("%s", said).isZero();
+        healed.join();
+    }
+
+    private void waits() {
+        lacks("");
+        Holding waiting = new Holding(true, 1, 100, new Holding.Lack(InstanceRanges.NONE, 200, 0), Retention.ALL,
+                ChosenLimits.NONE, Retention.ALL, ChosenLimits.NONE);
+        HoldingLines.of(waiting).forEach(replica.at("/history").putArray("holding")::add);
     }
 
     private int scrub() throws IOException {

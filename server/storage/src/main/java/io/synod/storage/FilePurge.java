@@ -292,16 +292,20 @@ public final class FilePurge {
                 .filter(file -> file.getFileName().toString().matches("\\d+\\.\\w+")).toList();
     }
 
-    /** RocksDB looks for obsolete files only after other work, or when their deletion is allowed again. */
     private void awaitDeletion() throws RocksDBException, IOException, InterruptedException {
         requireRunning();
+        deleteUnlisted();
+        Thread.sleep(POLL_MILLIS);
+    }
+
+    /** RocksDB looks for obsolete files only after other work, or when their deletion is allowed again. */
+    public void deleteUnlisted() throws RocksDBException {
         db.disableFileDeletions();
         try {
             db.enableFileDeletions();
         } catch (NoSuchMethodError e) {
             enableFileDeletionsOfEarlierVersion();
         }
-        Thread.sleep(POLL_MILLIS);
     }
 
     /** Before RocksDB 9, the method asks whether to overrule a running backup. */

@@ -126,6 +126,11 @@ public final class LearnerRepairs {
         found.updateAndGet(before -> holdings.own().holes());
     }
 
+    /** Ends the pauses between attempts to heal, since an operator may have put a file back. */
+    void hurryHealing() {
+        repairer.hurry(Subject.INSTANCES);
+    }
+
     MaintenanceLock lock() {
         return lock;
     }

@@ -70,6 +70,7 @@ public final class RepairCalls {
             throw ProblemException.conflict(ProblemType.STOPPED, "this learner's store failed: " + store.failure());
         }
         repairs.forgetHealed();
+        repairs.hurryHealing();
         return new ScrubBegun(scrubber.request());
     }
 

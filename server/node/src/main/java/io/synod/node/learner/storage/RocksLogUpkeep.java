@@ -92,6 +92,10 @@ final class RocksLogUpkeep {
     synchronized long mendOtherFiles() throws IOException, InterruptedException {
         rescueReturnedFiles();
         long bytes = engine.mendOwnFiles();
+        if (!dropped.isAnyAwaited()) {
+            // A file that was put back after its instances were healed may have values that were erased since.
+            engine.run("cannot delete files", open -> open.purge().deleteUnlisted());
+        }
         mendAfterCompaction();
         mend(snapshots, 0, Long.MAX_VALUE);
         // Nobody checks the files that have only cut instances or deletions, but a merge or a copy may need them.

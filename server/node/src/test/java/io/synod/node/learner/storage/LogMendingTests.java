@@ -162,6 +162,21 @@ class LogMendingTests {
         assertThat(rig.scrub(1)).hasToString("5,21-30");
     }
 
+    @Test
+    void aScrubDeletesAFileThatComesBackAfterItsInstancesWereHealed() throws Exception {
+        Path file = rig.appendFile(10);
+        Path away = Files.move(file, store.resolve("away"));
+        rig.restart();
+        rig.table.fill(rig.instances(1, 10));
+        rig.table.reviewDroppedFiles(rig.table.droppedFiles());
+        Files.move(away, file);
+
+        rig.table.mendOtherFiles();
+
+        assertThat(file).doesNotExist();
+        rig.requireRecords(1, 10);
+    }
+
     private RocksEngine openEngine() throws IOException {
         return RocksEngine.open(rig.engine, TableRig.IDENTITY, RocksEngine.Sizes.USUAL,
                 "log".getBytes(StandardCharsets.US_ASCII), "snapshots".getBytes(StandardCharsets.US_ASCII));
