@@ -12,6 +12,9 @@ import pytest
 from hosts import MockHost, MockLog
 
 import synod
+from synod._address import Address
+from synod._cluster import HEDGE_SECONDS, Cluster
+from synod._errors import token_error
 
 
 class Issuer:
@@ -133,6 +136,24 @@ def test_followers_and_a_consumer_outlast_an_outage_of_the_provider_and_ask_seld
     assert [run.exception() for run in runs] == [None] * 5
     assert asked <= 10
     assert "there is no valid token" in caplog.text
+
+
+def test_a_last_try_that_the_deadline_cuts_short_does_not_blame_the_hosts_for_an_outage(url: str) -> None:
+    refusals = [token_error("wrong-token")]
+
+    async def refuse_and_then_wait(_: str) -> None:
+        if refusals:
+            raise refusals.pop()
+        await asyncio.Event().wait()
+
+    async def call() -> None:
+        cluster = Cluster(Address.parse(url), 10, lambda: "eyJh.first.signed")
+        await cluster.ask("reads", lambda _: asyncio.sleep(0))
+        with pytest.raises(synod.UnavailableError, match="wrong-token"):
+            await cluster.ask("reads", refuse_and_then_wait, seconds=HEDGE_SECONDS)
+        await cluster.close()
+
+    asyncio.run(call())
 
 
 def test_a_host_that_refuses_every_token_is_passed_over(url: str, hosts: list[MockHost], issuer: Issuer) -> None:

@@ -173,7 +173,9 @@ class Cluster:
         deadline = self.clock.now() + (self.timeout if seconds is None else seconds)
         pauses = iter(_RENEWAL_PAUSES_SECONDS if self._tokens.is_supplied else ())
         tried = 0
+        outage: UnavailableError | None = None
         while True:
+            is_cut_short = deadline - self.clock.now() < HEDGE_SECONDS
             pause = next(pauses, math.inf)
             race = _Race(self._order[role], attempt, hedge_seconds, self.clock)
             try:
@@ -192,6 +194,9 @@ class Cluster:
                 if error.problem is not None:
                     # A consumer that stands by gets only refusals, which show a valid token too.
                     self._tokens.on_accepted()
+                elif outage and is_cut_short and isinstance(error, UnavailableError):
+                    # The hosts had too little time to answer, so the outage is still the known cause.
+                    raise outage from None
                 raise
             finally:
                 race.end(discard)
