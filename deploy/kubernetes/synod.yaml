@@ -390,7 +390,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "181fb4d5d4277d5f44412b6a936e179649504f1df9610e45d63ac2a9ff77483a"
+    synod/checksum: "09b0cf48c63ba1ac5fbf502ba7a7cfe94085694d14426c070e6d9292f403f8c4"
 spec:
   serviceName: "acceptor"
   replicas: 3
@@ -515,7 +515,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "2b309c3107d2c5ccc7b33e9fc3413637850716dcc3fb1e723cb4e9482b31567d"
+    synod/checksum: "60576d9926e2915338abb90abad9aa33f5d10b2e0001405ab8ba4c8f0906ea70"
 spec:
   serviceName: "learner"
   replicas: 2
@@ -642,7 +642,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "379999205eb73ada97426476ab75f597f4b906fa16f0738607b5cec1dcb20409"
+    synod/checksum: "c2f1c8ef1bcbe6dbe6c91ef9f98352ca838fbb117929d6b7d2b9163844345e08"
 spec:
   serviceName: "proposer"
   replicas: 2
