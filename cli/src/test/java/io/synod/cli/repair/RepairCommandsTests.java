@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +42,15 @@ class RepairCommandsTests {
     private Path directory;
 
     private final StubMember replica = new StubMember(0);
-    private final StringWriter said = new StringWriter();
+    private Runnable afterThePass = () -> {};
+    private final StringWriter said = new StringWriter() {
+        @Override
+        public void flush() {
+            if (getBuffer().indexOf("has read") >= 0) {
+                afterThePass.run();
+            }
+        }
+    };
     private final List<String> steps = new CopyOnWriteArrayList<>();
 
     RepairCommandsTests() throws IOException {}
@@ -130,15 +137,9 @@ class RepairCommandsTests {
     @Test
     void aScrubGivesAWaitingLearnerTimeToUseAFileThatWasPutBack() throws IOException {
         waits();
-        CompletableFuture<Void> healed = CompletableFuture.runAsync(() -> {
-            while (!said.toString().contains("has read")) {
-                Thread.yield();
-            }
-            lacks("");
-        });
+        afterThePass = () -> lacks("");
 
         assertThat(scrub()).as("%s", said).isZero();
-        healed.join();
     }
 
     private void waits() {
