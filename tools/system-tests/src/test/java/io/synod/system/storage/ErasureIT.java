@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -66,6 +67,7 @@ class ErasureIT {
             backUp(cluster, incremental);
             // A backup that is killed leaves its copy at the learner.
             cluster.post(DOWN, "/actuator/backup", "{\"copy\":\"abandoned\"}").requireStatus(200);
+            JsonNode ballot = ballot(cluster);
             cluster.kill(DOWN);
             assertThat(Traces.of(MARKER, incremental)).isNotEmpty();
             for (String replica : REPLICAS) {
@@ -73,7 +75,7 @@ class ErasureIT {
             }
 
             long decided = load.decided();
-            eraseWhileOneIsDown(cluster, expected);
+            eraseWhileOneIsDown(cluster, expected, ballot);
             assertThat(load.decided()).isGreaterThan(decided);
             assertThat(Traces.of(MARKER, cluster.synod().data())).isEmpty();
             REPLICAS.forEach(replica -> ErasedLogs.requireBeginning(cluster, replica, expected));
@@ -117,12 +119,11 @@ class ErasureIT {
         return new Written(first, keyed, last);
     }
 
-    private static void eraseWhileOneIsDown(ProcessCluster cluster, List<JsonNode> expected) {
+    private static void eraseWhileOneIsDown(ProcessCluster cluster, List<JsonNode> expected, JsonNode ballot) {
         Synod synod = cluster.synod();
         Synod.Running erase = synod.startWithPipe("erase", STREAM, "--yes", "--wait");
-        Await.until("only the replica that is down is missing", SOON,
-                () -> latest(cluster, FIRST).path("missing").toString().equals("[\"acceptor 2\",\"learner 2\"]"),
-                () -> latest(cluster, FIRST) + erase.err());
+        Await.until("only the replica that is down holds up the erasure", SOON,
+                () -> waitsOnlyForTheReplicaThatIsDown(cluster, ballot), () -> latest(cluster, FIRST) + erase.err());
         Await.until("the command names the replica", SOON, () -> erase.err().contains("learner 2"), erase::err);
         assertThat(synod.run("status").out()).containsPattern("rasure.*(learner|replica).2");
         assertThat(erase.process().isAlive()).isTrue();
@@ -132,6 +133,24 @@ class ErasureIT {
 
         synod.run("up").requireOk();
         erase.await(SOON).requireOk();
+    }
+
+    /**
+     * After an election, which a short pause of either replica causes, the acceptors that run stay missing too. They
+     * may purge the batches of the former ballot only when every learner holds those instances (rule E9).
+     */
+    private static boolean waitsOnlyForTheReplicaThatIsDown(ProcessCluster cluster, JsonNode ballotBefore) {
+        List<String> missing = latest(cluster, FIRST).path("missing").valueStream().map(JsonNode::asString)
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (!ballot(cluster).equals(ballotBefore)) {
+            missing.removeIf(member -> member.matches("acceptor [01]") && Traces
+                    .of(MARKER, stores(cluster, member.replace("acceptor ", "replica-")).getFirst()).isEmpty());
+        }
+        return missing.equals(List.of("acceptor 2", "learner 2"));
+    }
+
+    private static JsonNode ballot(ProcessCluster cluster) {
+        return cluster.role(FIRST, "acceptor").required("promised");
     }
 
     private static void requireSameVerdicts(Log<String> log, Written written) {
