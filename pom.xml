@@ -120,7 +120,8 @@
     <!-- Tests that run for long enough use C2, which takes less time if it inlines as little as it does in the services. -->
     <synod.test.little-inlining>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</synod.test.little-inlining>
     <synod.test.heap>-Xmx1g</synod.test.heap>
-    <synod.test.jvm-args>-Xms512m ${synod.test.heap} -XX:+UseParallelGC -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC -Duser.language=en</synod.test.jvm-args>
+    <synod.test.pages/>
+    <synod.test.jvm-args>-Xms512m ${synod.test.heap} ${synod.test.pages} -XX:+UseParallelGC -XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Duser.timezone=UTC -Duser.language=en</synod.test.jvm-args>
     <uplot.version>1.6.24</uplot.version>
   </properties>
 
@@ -381,6 +382,10 @@
           <configuration>
             <forkCount>${synod.test.forks}</forkCount>
             <reuseForks>true</reuseForks>
+            <systemPropertyVariables>
+              <!-- JVMs of tests that run at the same time have different numbers, by which they keep their ports apart. -->
+              <synod.fork>$${surefire.forkNumber}</synod.fork>
+            </systemPropertyVariables>
             <!-- This reporter prints two lines for each class, and keeps nothing that the XML reports lack. -->
             <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">
               <disable>true</disable>
@@ -699,6 +704,19 @@
         </plugins>
       </build>
     </profile>
+    <!-- Huge pages save a JVM of tests about a tenth of its time. Where they are turned off, the JVM would only warn. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <synod.test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</synod.test.pages>
+      </properties>
+    </profile>
+
     <!-- Compiles and packages, and checks nothing: for the launcher, the images, and those who only want the library. -->
     <profile>
       <id>quick</id>

@@ -129,4 +129,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>slow</id>
+      <properties>
+        <!-- The system tests wait for this module, whose slow tests mostly wait for leases and timeouts. -->
+        <synod.test.forks>2</synod.test.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>

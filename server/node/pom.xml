@@ -20,6 +20,8 @@
     <synod.lint.unnamed>OFF</synod.lint.unnamed>
     <!-- How many bits the tests flip in each kind of file. -->
     <synod.flips>2</synod.flips>
+    <!-- Nearly all other modules wait for this one, so a core is free for a second JVM of tests. -->
+    <synod.test.forks>2</synod.test.forks>
   </properties>
 
   <dependencies>

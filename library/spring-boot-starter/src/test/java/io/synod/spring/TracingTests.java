@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -202,7 +201,7 @@ class TracingTests {
     @Test
     @Tag("slow")
     void aClientByUrlLearnsTheLimitToo(@TempDir Path directory) {
-        int port = ThreadLocalRandom.current().nextInt(24_000, 24_990);
+        int port = MemberPorts.next();
         try (Synod member = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory)
                 .property("paxos.limits.value-bytes-max", "1000B").start()) {
             member.log(Codec.TEXT).append("ready").join();

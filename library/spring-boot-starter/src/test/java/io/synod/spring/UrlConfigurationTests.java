@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterAll;
@@ -70,8 +69,7 @@ class UrlConfigurationTests {
 
     @BeforeAll
     static void start() throws IOException {
-        // The system gives no port of this range to a socket that asks for any.
-        int port = ThreadLocalRandom.current().nextInt(24_000, 24_990);
+        int port = MemberPorts.next();
         host = "127.0.0.1:" + (port + 1_000);
         member = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory.resolve("member"))
                 .tokensFile(write("tokens", LASTING + entry("former", FORMER, "")))

@@ -17,6 +17,7 @@ import io.synod.runtime.loop.EventLoop;
 import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -36,16 +37,25 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster of {@link ServerNode}s in this JVM, on the loopback at ports that the system chose, with one client. */
+/** A cluster of {@link ServerNode}s in this JVM, at free ports of the loopback, with one client. */
 public final class InProcessCluster implements AutoCloseable {
 
     /** How many values are under way at most. */
     private static final int OUTSTANDING = 256;
     private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+    /**
+     * A node's port is unbound before the node starts and while it is stopped. So each JVM of the tests has ports of
+     * its own, below those that the system gives to a socket that asks for any.
+     */
+    private static final int PORTS = 300;
+    private static final int FIRST_PORT = 26_000 + PORTS * Integer.getInteger("synod.fork", 0);
+    private static final AtomicInteger PORTS_TRIED = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
     private final Path directory;
     private final Map<String, String> shared;
@@ -82,16 +92,18 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** Returns different addresses on the loopback whose UDP ports were free just now. */
     public static List<String> freeAddresses(int count) {
-        if (count == 0) {
-            return new ArrayList<>();
+        List<String> addresses = new ArrayList<>();
+        while (addresses.size() < count) {
+            int port = FIRST_PORT + PORTS_TRIED.getAndIncrement() % PORTS;
+            try (DatagramSocket _ = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
+                addresses.add("127.0.0.1:" + port);
+            } catch (BindException _) {
+                // Another program has this port.
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
-        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            List<String> addresses = freeAddresses(count - 1);
-            addresses.add("127.0.0.1:" + socket.getLocalPort());
-            return addresses;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return addresses;
     }
 
     private void servePeersOf(String name) throws IOException {

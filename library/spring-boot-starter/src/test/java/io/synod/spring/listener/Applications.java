@@ -9,6 +9,7 @@ import io.synod.Log;
 import io.synod.Position;
 import io.synod.Synod;
 import io.synod.embedded.EmbeddedSynod;
+import io.synod.spring.MemberPorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -34,8 +34,7 @@ abstract class Applications {
 
     static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** The system gives no port of this range to a socket that asks for any. */
-    private final int port = ThreadLocalRandom.current().nextInt(24_000, 24_990);
+    private final int port = MemberPorts.next();
     Synod synod;
     Log<String> log;
     Path logDirectory;
