@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 /** Locates the commit marks ({@link CommitTag}) in a store's files, before the engine changes any file. */
 public final class CommitMarks {
 
-    private static final int CHUNK_BYTES = 1 << 20;
+    /** The sizes of the header that begins a block: in an SST file, in a write-ahead log, and in a reused one. */
+    private static final List<Integer> HEADER_BYTES = List.of(0, 7, 11);
+    /** Neither part of a mark that is split is longer than this. */
+    private static final int PART_BYTES = CommitTag.BYTES - 1;
     /** Larger sorted files are skipped: they hold instances, which may be too many to read twice at a start. */
     private static final long SORTED_BYTES_MAX = 1 << 20;
 
@@ -29,6 +32,12 @@ public final class CommitMarks {
 
         private InFile(Path file) {
             this.file = file;
+        }
+
+        private void addAll(CommitTag tag, byte[] bytes, int end, long offset) {
+            for (int i = tag.next(bytes, 0, end); i >= 0; i = tag.next(bytes, i + 1, end)) {
+                add(tag.numberAt(bytes, i), offset + i);
+            }
         }
 
         private void add(long number, long offset) {
@@ -56,11 +65,11 @@ public final class CommitMarks {
             paths = found.sorted().toList();
         }
         CommitMarks marks = new CommitMarks();
-        byte[] chunk = new byte[CHUNK_BYTES];
+        byte[] block = new byte[EngineFiles.BLOCK_BYTES];
         for (Path path : paths) {
             InFile inFile = new InFile(path);
             try (InputStream in = Files.newInputStream(path)) {
-                read(in, chunk, tag, inFile);
+                read(in, block, tag, inFile);
             } catch (NoSuchFileException ignored) {
                 // Only the engine writes here, and it is not open yet, so no file may vanish.
                 throw new IOException(path + " vanished while it was looked at");
@@ -74,22 +83,24 @@ public final class CommitMarks {
         return file.isRegularFile() && (path.toString().endsWith(".log") || file.size() <= SORTED_BYTES_MAX);
     }
 
-    private static void read(InputStream in, byte[] chunk, CommitTag tag, InFile found) throws IOException {
-        int kept = 0;
-        long offset = 0;
-        for (int read = in.readNBytes(chunk, 0, chunk.length); read > 0; read = in.readNBytes(chunk, kept,
-                chunk.length - kept)) {
-            int end = kept + read;
-            for (int i = tag.next(chunk, 0, end); i >= 0; i = tag.next(chunk, i + 1, end)) {
-                found.add(tag.numberAt(chunk, i), offset + i);
+    private static void read(InputStream in, byte[] block, CommitTag tag, InFile found) throws IOException {
+        // A mark may lie across the border of two blocks, so the bytes on both sides are joined here.
+        byte[] border = new byte[2 * PART_BYTES];
+        for (int end; (end = in.readNBytes(block, 0, block.length)) > 0; found.length += end) {
+            for (int header : found.length == 0 ? List.<Integer>of() : HEADER_BYTES) {
+                int after = Math.clamp(end - header, 0, PART_BYTES);
+                System.arraycopy(block, header, border, PART_BYTES, after);
+                found.addAll(tag, border, PART_BYTES + after, found.length - PART_BYTES);
             }
-            // A mark may lie across the border of two chunks.
-            int next = Math.min(end, CommitTag.BYTES - 1);
-            System.arraycopy(chunk, end - next, chunk, 0, next);
-            offset += end - next;
-            kept = next;
+            found.addAll(tag, block, end, found.length);
+            System.arraycopy(block, block.length - PART_BYTES, border, 0, PART_BYTES);
         }
-        found.length = offset + kept;
+    }
+
+    /** Returns the commits that the write-ahead logs have, in rising order. A reused log also has outdated commits. */
+    long[] logged() {
+        return files.stream().filter(inFile -> inFile.file.toString().endsWith(".log"))
+                .flatMapToLong(inFile -> Arrays.stream(inFile.numbers, 0, inFile.count)).sorted().toArray();
     }
 
     /** Returns the highest commit number; 0 if there is no mark. */

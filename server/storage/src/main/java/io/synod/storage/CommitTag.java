@@ -12,8 +12,7 @@ import java.nio.ByteOrder;
  *
  * <p>An engine that replays a log takes the first unreadable record for the end, whether that record is torn or
  * damaged. But a commit begins only when the previous commit is durable. So a commit that is found in the files proves
- * that all earlier commits were synced: if they are not recovered, the store is damaged, not torn. A mark that lies
- * across a border of the engine's blocks is not found, but the marks around it are.
+ * that all earlier commits were synced: if they are not recovered, the store is damaged, not torn.
  *
  * @param high the first half of the tag
  * @param low the second half of the tag

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
@@ -32,7 +33,7 @@ import org.rocksdb.SstFileReader;
  */
 public final class EngineFiles {
 
-    private static final int BLOCK_BYTES = 32 << 10;
+    static final int BLOCK_BYTES = 32 << 10;
     private static final int LENGTH_AT = 4;
     private static final int TYPE_AT = 6;
     private static final int HEADER_BYTES = 7;
@@ -201,6 +202,18 @@ public final class EngineFiles {
             return true;
         } catch (RocksDBException e) {
             return false;
+        }
+    }
+
+    /** Returns the last commit in the listed SST files of an engine that nobody uses; -1 if they have none. */
+    static long flushedCommit(Path directory, CommitTag tag) throws IOException {
+        // The parent directory has no write-ahead log, so RocksDB replays nothing.
+        try (Options options = new Options().setWalDir(String.valueOf(directory.getParent()));
+                RocksDB state = RocksDB.openReadOnly(options, directory.toString())) {
+            byte[] mark = state.get(RocksEngine.COMMIT);
+            return mark == null ? -1 : tag.numberOf(mark);
+        } catch (RocksDBException e) {
+            throw RocksEngine.failed("cannot be read", e);
         }
     }
 }

@@ -12,6 +12,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -306,6 +307,24 @@ public final class StoreDirectory implements AutoCloseable {
                     // A mark has a check, but the number in this file has none.
                     + (recovered + 1 < shownByMarks(marks) ? "" : ", or in " + file("reached"));
             throw damaged(lost, null);
+        }
+    }
+
+    /**
+     * Refuses a store that lacks commits before its last. An unfinished flush leaves several write-ahead logs, and
+     * RocksDB replays the later ones even if an earlier one is gone. The engine must not be open for writes.
+     *
+     * @param recovered the last commit that the engine has recovered
+     * @throws StoreUnusableException if a commit is neither flushed nor in a write-ahead log
+     */
+    public void requireNoGap(long recovered, CommitMarks marks) throws IOException {
+        long[] logged = marks.logged();
+        long flushed = logged.length == 0 ? recovered : EngineFiles.flushedCommit(engine(), identity.tag());
+        for (long commit = flushed + 1; commit < recovered; commit++) {
+            if (Arrays.binarySearch(logged, commit) < 0) {
+                throw damaged("commit " + commit + " was durable and cannot be read, because a write-ahead log (*.log)"
+                        + " in " + engine() + " is missing or cut short", null);
+            }
         }
     }
 

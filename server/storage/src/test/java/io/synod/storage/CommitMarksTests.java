@@ -2,13 +2,21 @@ package io.synod.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.protocol.RoleType;
+import io.synod.protocol.StorageId;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
 
 class CommitMarksTests {
 
@@ -85,5 +93,34 @@ class CommitMarksTests {
         assertThat(marks.damageAfter(40)).isEqualTo(file + ", between offset 0 and offset 1000");
         assertThat(marks.damageAfter(44)).isEqualTo(file + ", behind offset 3000, or in a file that is gone");
         assertThat(marks.damageAfter(50)).isEqualTo("a file that is gone");
+    }
+
+    /** A mark that is overlooked would make a start refuse a sound store. An acceptor's log has longer headers. */
+    @ParameterizedTest
+    @EnumSource(names = {"ACCEPTOR", "LEARNER"})
+    void everyMarkIsFoundWhereverRocksDbSplitsIt(RoleType role) throws IOException, RocksDBException {
+        StoreIdentity identity = new StoreIdentity("orders", role, 0, new StorageId(1, 2), TAG);
+        Path path = directory.resolve("engine");
+        int commits = 140;
+        RocksEngine.make(path, identity);
+        try (RocksEngine engine = RocksEngine.open(path, identity, RocksEngine.Sizes.USUAL);
+                WriteBatch batch = new WriteBatch()) {
+            Path log = EngineFiles.files(path, ".log").getLast();
+            int padding = EngineFiles.BLOCK_BYTES - 200;
+            for (int commit = 1; commit <= commits; commit++) {
+                long before = Files.size(log);
+                engine.begin(commit, batch);
+                batch.put(engine.family(0), new byte[1], new byte[padding]);
+                engine.commit(batch);
+                // Each commit is to begin one byte nearer to the end of a block than the commit before.
+                padding += EngineFiles.BLOCK_BYTES + 1 - (int) (Files.size(log) - before);
+            }
+            long[] all = LongStream.rangeClosed(1, commits).toArray();
+            String bytes = Files.readString(log, StandardCharsets.ISO_8859_1);
+            assertThat(Arrays.stream(all)
+                    .filter(commit -> !bytes.contains(new String(TAG.mark(commit), StandardCharsets.ISO_8859_1))))
+                    .as("split marks").hasSize(CommitTag.BYTES - 1);
+            assertThat(CommitMarks.below(path, TAG).logged()).contains(all);
+        }
     }
 }

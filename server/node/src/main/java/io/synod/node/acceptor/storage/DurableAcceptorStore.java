@@ -141,6 +141,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
             loaded = unchanged.load();
         }
         opened.requireAllRecovered(loaded.commit(), reached, marks);
+        opened.requireNoGap(loaded.commit(), marks);
         opened.useFormat();
         AcceptorTable engine = opener.open(opened.engine(), opened.identity());
         table = engine;

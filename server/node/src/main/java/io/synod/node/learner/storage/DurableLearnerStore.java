@@ -161,7 +161,9 @@ public final class DurableLearnerStore implements LearnerStore {
         CommitMarks marks = CommitMarks.below(opened.engine(), opened.identity().tag());
         long reached = opened.reached(marks);
         try (LogTable unchanged = logEngine.openToRead(opened.engine(), opened.identity())) {
-            opened.requireAllRecovered(unchanged.load().commit(), reached, marks);
+            long recovered = unchanged.load().commit();
+            opened.requireAllRecovered(recovered, reached, marks);
+            opened.requireNoGap(recovered, marks);
         }
         notes = new StoreNotes(path, opened);
         opened.useFormat();

@@ -8,6 +8,7 @@ import io.synod.acceptor.state.AcceptorReplay;
 import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.node.BitFlips;
 import io.synod.node.FileKind;
+import io.synod.node.UnfinishedFlush;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -109,6 +110,21 @@ class AcceptorFlipsTests {
 
         Files.move(away, log);
 
+        try (StoreBench bench = StoreBench.open(killed)) {
+            assertThat(bench.recovered).isEqualTo(written.recovery());
+        }
+    }
+
+    /** RocksDB would replay the newer log alone, and the acceptor would forget the votes in the older log. */
+    @Test
+    void theOlderOfTwoWriteAheadLogsIsMissed() throws IOException {
+        Path live = directory.resolve("live");
+        Path older;
+        try (StoreBench bench = StoreBench.open(live)) {
+            commit(bench, new AcceptorWrite.Promised(new Ballot(10, 0, 1)));
+            older = UnfinishedFlush.in(killed, BitFlips.copy(live, directory.resolve("flushed")));
+        }
+        UnfinishedFlush.requireRefusedWithout(older, () -> StoreBench.open(killed).close());
         try (StoreBench bench = StoreBench.open(killed)) {
             assertThat(bench.recovered).isEqualTo(written.recovery());
         }

@@ -11,6 +11,7 @@ import io.synod.learner.setup.SuspectLog;
 import io.synod.node.BitFlips;
 import io.synod.node.FileKind;
 import io.synod.node.Logged;
+import io.synod.node.UnfinishedFlush;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.storage.StoreDirectory;
@@ -187,5 +188,19 @@ class LearnerFlipsTests {
                 .isInstanceOf(StoreUnusableException.class).hasMessageContaining(REMEDY));
         refusals.inEach(Set.of(FileKind.REFUSAL));
         refusals.at(killed.resolve("store/failed"), 7);
+    }
+
+    @Test
+    void theOlderOfTwoWriteAheadLogsIsMissed() throws IOException {
+        Path live = directory.resolve("live");
+        Path older;
+        try (StoreRig rig = StoreRig.open(live)) {
+            append(rig);
+            older = UnfinishedFlush.in(killed, BitFlips.copy(live, directory.resolve("flushed")));
+        }
+        UnfinishedFlush.requireRefusedWithout(older, () -> StoreRig.open(killed).close());
+        try (StoreRig rig = StoreRig.open(killed)) {
+            assertThat(written).allSatisfy(one -> assertThat(rig.store.read(one.instance())).isEqualTo(one));
+        }
     }
 }
