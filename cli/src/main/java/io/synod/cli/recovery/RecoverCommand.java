@@ -210,7 +210,7 @@ public final class RecoverCommand extends Subcommand {
         directory.write(next);
         disk.sync(directory.planFile());
         disk.syncParent(directory.planFile());
-        StartUp.prepare(directory, next, progress, START_SECONDS_MAX).startAll();
+        StartUp.prepare(directory, next, progress, START_SECONDS_MAX).startAllWithLimitPerService();
         UpCommand.print(directory, next, out());
         return continuation;
     }

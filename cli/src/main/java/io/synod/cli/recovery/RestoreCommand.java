@@ -127,7 +127,7 @@ public final class RestoreCommand extends Subcommand {
             }
             target.protect(protection.choose(target), progress::line);
             restoration.place(plan);
-            StartUp.prepare(target, plan, retention, progress, START_SECONDS_MAX).startAll();
+            StartUp.prepare(target, plan, retention, progress, START_SECONDS_MAX).startAllWithLimitPerService();
             restoration.succeed();
             UpCommand.print(target, plan, out());
             if (target.namedFile(ServiceCalls.TOKEN_FILE, ClusterFile.TOKEN_FILE) == null) {

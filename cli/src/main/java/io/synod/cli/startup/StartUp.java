@@ -47,6 +47,9 @@ public final class StartUp {
     private final LocalServices http;
     private final Object starting = new Object();
     private volatile boolean interrupted;
+    /** Whether the time limit begins anew with each service that becomes ready. */
+    private boolean isLimitPerService;
+    private long limitBeganNanos = beganNanos;
 
     /** @param secondsMax how long to wait until all is ready */
     public StartUp(DataDirectory data, ClusterPlan plan, LocalCluster cluster, Progress progress, long secondsMax) {
@@ -93,6 +96,12 @@ public final class StartUp {
     /** Starts all services of the cluster, and waits until the cluster takes values. */
     public void startAll() {
         start(plan.services(), this::awaitValues);
+    }
+
+    /** As {@link #startAll}, but the time limit applies to each wait for the next service, and then for a leader. */
+    public void startAllWithLimitPerService() {
+        isLimitPerService = true;
+        startAll();
     }
 
     /** Starts some services of the cluster, and waits until each is ready. */
@@ -148,6 +157,7 @@ public final class StartUp {
                 requireAlive(service);
                 if (http.hasStarted(plan.httpPort(service))) {
                     queue.ready(service);
+                    limitBeganNanos = isLimitPerService ? System.nanoTime() : beganNanos;
                     progress.line("%6.1f s  %s is ready".formatted(seconds(), service));
                 } else {
                     requireNotFailed(service);
@@ -155,7 +165,9 @@ public final class StartUp {
             }
             List<ServiceName> unready = queue.unready();
             List<ServiceName> late = queue.starting().isEmpty() ? unready : queue.starting();
-            requireTime("not ready: " + join(late), queue.starting());
+            if (!late.isEmpty()) {
+                requireTime("not ready: " + join(late), queue.starting());
+            }
             progress.state("%6.1f s  %d of %d ready; waiting for %s".formatted(seconds(),
                     services.size() - unready.size(), services.size(), join(unready)));
         }
@@ -261,7 +273,7 @@ public final class StartUp {
     }
 
     private void requireTime(String what, List<ServiceName> late) {
-        if (System.nanoTime() - beganNanos > TimeUnit.SECONDS.toNanos(secondsMax)) {
+        if (System.nanoTime() - limitBeganNanos > TimeUnit.SECONDS.toNanos(secondsMax)) {
             if (!late.isEmpty()) {
                 showLog(late.getFirst());
             }

@@ -305,4 +305,29 @@ class BackupIT {
         }
         Files.move(between, aside);
     }
+
+    @Test
+    void aRestoreOutlastsAMinuteWhileServicesBecomeReady() throws IOException, InterruptedException {
+        String backup = directory.resolve("backup").toString();
+        try (ProcessCluster cluster =
+                ProcessCluster.up(Files.createDirectory(directory.resolve("old")), "--replicas", "1")) {
+            cluster.synod().run("submit", "one").requireOk();
+            cluster.synod().run("backup", backup).requireOk();
+        }
+        Synod synod = new Synod(Files.createDirectory(directory.resolve("new")));
+        int offset = ProcessCluster.freeOffset();
+        Synod.Running restore =
+                synod.startWithPipe("restore", backup, "--acceptors", "1", "--port-offset", String.valueOf(offset));
+        try (ProcessCluster cluster = ProcessCluster.running(synod, offset)) {
+            for (String service : List.of("learner-0", "acceptor-0")) {
+                Await.until(service + " starts", Duration.ofMinutes(1), () -> cluster.services().contains(service));
+                cluster.signal(service, "STOP");
+            }
+            for (String service : List.of("learner-0", "acceptor-0")) {
+                assertThat(restore.process().waitFor(Duration.ofSeconds(31))).as(restore::err).isFalse();
+                cluster.signal(service, "CONT");
+            }
+            restore.await(Duration.ofMinutes(1)).requireOk();
+        }
+    }
 }
