@@ -11,6 +11,7 @@ COPY . .
 RUN { [ -d deploy/distribution/target ] || mvn -B -q -Pquick,release -Dsynod.phase.platform=none package -am -pl deploy/distribution; } \
     && mkdir -p /libraries/lib /programs \
     && tar -xzf deploy/distribution/target/synod-*.tar.gz -C /programs --strip-components=1 \
+    && install -m 755 deploy/docker/* /programs/bin \
     && find /programs/lib -name '*.jar' ! -name 'synod-*' -exec mv -t /libraries/lib {} +
 
 FROM eclipse-temurin:25.0.3_9-jre-noble
@@ -23,7 +24,6 @@ WORKDIR /opt/synod
 # What changes least comes first, so that a new version of the services is a small download.
 COPY --from=build /libraries/ ./
 COPY --from=build /programs/ ./
-COPY deploy/docker/ bin/
 RUN ln -s /opt/synod/bin/synod /usr/local/bin/synod
 
 # The flags of the JVM, to be replaced as a whole; SYNOD_JAVA_OPTS adds to them, comes later and so wins. They are those
