@@ -145,6 +145,8 @@ public record ClassArchive(Path file, List<Path> classPath) {
         List<String> command = new ArrayList<>();
         command.add(Installation.java().toString());
         command.addAll(JvmFlags.base());
+        // Cached adapters are machine code, and a virtual machine may move to an older processor (JDK-8388703).
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching"));
         command.add("-XX:AOTCacheOutput=" + whole);
         command.addAll(List.of("-cp", Installation.joined(classPath), TRAINING_RUN));
         // Spring reads the environment and the working directory. The ports and files there are the service's own.
