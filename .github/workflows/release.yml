@@ -62,9 +62,28 @@ jobs:
           path: target/release
           if-no-files-found: error
 
+  images-arm64:
+    needs: build
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@v5
+        with:
+          name: release
+          path: target/release
+      - run: .ci/release/build target/release images
+      - uses: actions/upload-artifact@v4
+        with:
+          name: images-arm64
+          path: target/release/images/arm64.tar
+          if-no-files-found: error
+
   # Maven Central has the strictest checks. If it refuses the release, nothing has been published.
   maven:
-    needs: [test, build]
+    needs: [test, build, images-arm64]
     runs-on: ubuntu-24.04
     timeout-minutes: 75
     steps:
@@ -100,6 +119,11 @@ jobs:
         with:
           name: release
           path: target/release
+      - if: matrix.part == 'images'
+        uses: actions/download-artifact@v5
+        with:
+          name: images-arm64
+          path: target/release/images
       # Trusted publishing needs npm 11.5.1, which comes with Node 24.
       - if: matrix.part == 'npm'
         uses: actions/setup-node@v5
