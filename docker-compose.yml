@@ -3,6 +3,7 @@
 #   docker-compose up -d                    builds the images from source, and starts it
 #   docker-compose --profile load up -d     the same, with steady load (SYNOD_LOAD_PER_SECOND, 50)
 #   docker-compose run --rm -T url          prints the connection string for applications
+#   docker-compose run --rm synod status    runs "synod status", or any other command
 #   docker-compose --profile load down -v   stops it and forgets what it stored
 #
 # Works with compose 1.29 and 2. Three replicas instead: docker-compose.replicas.yml. Ports are published on the loopback
@@ -13,6 +14,7 @@
 # tag can fail with "already exists".
 
 x-service: &service
+  pull_policy: never
   restart: unless-stopped
   mem_limit: 768m
   stop_grace_period: 15s
@@ -28,6 +30,8 @@ x-environment: &environment
   # Who may do what over HTTP, and what services show to each other. The operator's token: README, "In containers".
   PAXOS_SECURITY_TOKENSFILE: /etc/synod/http/tokens
   PAXOS_SECURITY_HTTPTOKENFILE: /etc/synod/http/cluster.token
+  # The command "synod" finds the members in this file, which the service "keys" writes.
+  SYNOD_CLUSTER: /etc/synod/http/cluster.properties
   # More flags for the JVMs, such as -Xlog:gc.
   SYNOD_JAVA_OPTS: ${SYNOD_JAVA_OPTS:-}
 
@@ -49,11 +53,24 @@ x-learner: &learner
   depends_on:
     keys: {condition: service_completed_successfully}
 
+x-command: &command
+  image: synod-client
+  pull_policy: never
+  environment:
+    <<: *environment
+    PAXOS_SECURITY_KEYFILE: /etc/synod/client/client.keys
+    SYNOD_TOKEN_FILE: /etc/synod/operator/operator.token
+  networks: [synod]
+  healthcheck: {disable: true}
+  volumes: ["client-keys:/etc/synod/client:ro", "http-tokens:/etc/synod/http:ro", "operator-token:/etc/synod/operator:ro"]
+
 services:
   # Makes the cluster's key and its tokens once, in volumes of which each service has those that it needs; then it ends.
   keys:
     image: synod-client
+    pull_policy: never
     build: {context: ., args: {SERVICE: client}}
+    environment: *environment
     entrypoint: ["/opt/synod/bin/make-keys", "/etc/synod/cluster", "/etc/synod/client", "/etc/synod/http", "/etc/synod/operator"]
     restart: "no"
     network_mode: none
@@ -65,9 +82,15 @@ services:
       - http-tokens:/etc/synod/http
       - operator-token:/etc/synod/operator
 
+  # Runs any command of "synod" as the operator.
+  synod:
+    <<: *command
+    profiles: [synod]
+    entrypoint: [synod]
+
   # Prints the connection string for applications on this host, with a submitter's token.
   url:
-    image: synod-client
+    <<: *command
     profiles: [url]
     entrypoint:
       - sh
@@ -75,27 +98,12 @@ services:
       - |
         token=$$(cat /etc/synod/operator/application.token) || { echo 'run "up -d --build" first' >&2; exit 1; }
         echo "synod://$$token@127.0.0.1:8800,127.0.0.1:8801,127.0.0.1:8900"
-    network_mode: none
-    healthcheck: {disable: true}
-    volumes: ["operator-token:/etc/synod/operator:ro"]
 
   # Runs "synod upgrade", once all services run a new release on the volumes of an older one. There is no way back.
   upgrade:
-    image: synod-client
+    <<: *command
     profiles: [upgrade]
-    entrypoint:
-      - sh
-      - -c
-      - |
-        echo "paxos.cluster.acceptors=$$PAXOS_CLUSTER_ACCEPTORS" >> /tmp/cluster.properties
-        echo "paxos.cluster.proposers=$$PAXOS_CLUSTER_PROPOSERS" >> /tmp/cluster.properties
-        echo "paxos.cluster.learners=$$PAXOS_CLUSTER_LEARNERS" >> /tmp/cluster.properties
-        exec synod upgrade --cluster /tmp/cluster.properties --token-file /etc/synod/operator/operator.token "$$@"
-      - upgrade
-    environment: {<<: *environment, PAXOS_SECURITY_KEYFILE: /etc/synod/client/client.keys}
-    networks: [synod]
-    healthcheck: {disable: true}
-    volumes: ["client-keys:/etc/synod/client:ro", "operator-token:/etc/synod/operator:ro"]
+    entrypoint: [synod, upgrade]
 
   # The roles find each other in whatever order they start.
   acceptor-0:
@@ -160,16 +168,26 @@ services:
     <<: *service
     image: synod-client
     profiles: [load]
-    entrypoint: ["/opt/synod/bin/load", "client-0", "8900"]
+    entrypoint: ["/opt/synod/bin/load", "synod://learner-0:8800,learner-1:8801"]
     environment: {SYNOD_LOAD_PER_SECOND: "${SYNOD_LOAD_PER_SECOND:-50}", SYNOD_TOKEN_FILE: /etc/synod/http/cluster.token}
     volumes: ["http-tokens:/etc/synod/http:ro"]
-    mem_limit: 64m
+    mem_limit: 256m
     healthcheck: {disable: true}
     depends_on:
       client-0: {condition: service_healthy}
 
+  # Prometheus and Grafana run as users of their own, who cannot read their files in a clone that was made with umask 027.
+  permissions:
+    image: &prometheus prom/prometheus:v3.5.0
+    user: root
+    entrypoint: [sh, -c, "find /files ! -perm -004 -exec chmod o+rX {} +"]
+    network_mode: none
+    volumes: ["./deploy/prometheus:/files/prometheus", "./deploy/grafana:/files/grafana"]
+
   prometheus:
-    image: prom/prometheus:v3.5.0
+    image: *prometheus
+    depends_on:
+      permissions: {condition: service_completed_successfully}
     restart: unless-stopped
     networks: [synod]
     ports: ["127.0.0.1:9090:9090"]
@@ -181,6 +199,10 @@ services:
 
   grafana:
     image: grafana/grafana:12.1.1
+    depends_on:
+      permissions: {condition: service_completed_successfully}
+      # "up -d" waits only for what another service depends on, and must not return before the client-service listens.
+      client-0: {condition: service_healthy}
     restart: unless-stopped
     networks: [synod]
     ports: ["127.0.0.1:3000:3000"]

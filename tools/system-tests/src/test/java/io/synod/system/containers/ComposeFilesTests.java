@@ -19,7 +19,7 @@ class ComposeFilesTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"docker-compose.yml", "docker-compose.replicas.yml"})
-    void oneServiceBuildsEachImageOfTheProject(String file) throws IOException {
+    void oneServiceBuildsEachImageOfTheProjectAndNonePullsIt(String file) throws IOException {
         // SnakeYAML resolves the merge keys of the files, which Jackson's reader of YAML does not.
         Object yaml = new Yaml().load(Files.readString(Synod.root().resolve(file)));
         JsonNode compose = new JsonMapper().valueToTree(yaml);
@@ -31,5 +31,7 @@ class ComposeFilesTests {
                 .filteredOn(service -> service.has("build"))
                 .extracting(service -> "synod-" + service.at("/build/args/SERVICE").asString())
                 .containsExactly(image));
+        assertThat(servicesByImage.values().stream().flatMap(List::stream))
+                .allSatisfy(service -> assertThat(service.path("pull_policy").asString("")).isEqualTo("never"));
     }
 }
