@@ -7,6 +7,7 @@ import io.synod.Synod;
 import io.synod.spring.observation.ObservedTracing;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -17,11 +18,19 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.core.log.LogAccessor;
 
 /** Configures the application's connection to the cluster, with a health indicator, metrics and tracing. */
 @AutoConfiguration
 @EnableConfigurationProperties({SynodProperties.class, ConnectionProperties.class, SynodEmbeddedProperties.class})
 public class SynodAutoConfiguration {
+
+    static {
+        if (String.valueOf(SpringBootVersion.getVersion()).matches("[23]\\..*")) {
+            new LogAccessor(SynodAutoConfiguration.class).warn("Synod's starter needs Spring Boot 4. With "
+                    + SpringBootVersion.getVersion() + ", health shows neither the cluster nor the listeners");
+        }
+    }
 
     @Bean
     @ConditionalOnMissingBean

@@ -11,8 +11,11 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.synod.Codec;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -68,6 +71,16 @@ class EventChangesTests {
             sum = one + other;
         }
     }
+
+    static final class WithoutSetter implements Event {
+        private final List<String> names = new ArrayList<>();
+
+        public List<String> getNames() {
+            return names;
+        }
+    }
+
+    record Offered(Set<Priced> prices) implements Event {}
 
     private final JsonMapper mapper = new JsonMapper();
     private Codec<Event> codec = JacksonCodec.events(mapper, Event.class);
@@ -181,10 +194,10 @@ class EventChangesTests {
     }
 
     @Test
-    void anEventThatLosesTheTypeOfAFieldIsNotWritten() {
+    void anEventThatLosesTheTypeOfAFieldIsWrittenWithAWarning(CapturedOutput output) {
         codec.encode(new Paid(null));
-        assertThatThrownBy(() -> codec.encode(new Paid(new Card("1")))).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContainingAll("not written", "$Method", "@JsonTypeInfo");
+        assertThat(codec.encode(new Paid(new Card("1")))).asString(UTF_8).contains("\"number\":\"1\"");
+        assertThat(output).contains("$Paid is written that", "$Method", "@JsonTypeInfo");
         assertThat(codec.decode(codec.encode(new Sent(new Post())))).isEqualTo(new Sent(new Post()));
     }
 
@@ -193,5 +206,23 @@ class EventChangesTests {
         assertThat(codec.encode(new WriteOnly(1, 2))).asString(UTF_8).contains("\"sum\":3");
         assertThat(JacksonCodec.of(mapper, Paid.class).encode(new Paid(new Card("1")))).isNotEmpty();
         assertThat(output).contains("$WriteOnly is written that", "$Paid is written that");
+    }
+
+    @Test
+    void aListThatIsNotReadBackIsReportedOnceItHasAnElement(CapturedOutput output) {
+        WithoutSetter event = new WithoutSetter();
+        codec.encode(event);
+        assertThat(output).doesNotContain("$WithoutSetter");
+        event.getNames().add("ann");
+        codec.encode(event);
+        assertThat(output).contains("$WithoutSetter may be misread: the fields ['names']");
+    }
+
+    @Test
+    void aSetThatComesBackInAnotherOrderNeedsNoWarning(CapturedOutput output) {
+        List<Priced> prices = List.of(new Priced(new BigDecimal("4.50"), "EUR"), new Priced(BigDecimal.ZERO, "EUR"));
+        codec.encode(new Offered(new LinkedHashSet<>(prices)));
+        codec.encode(new Offered(new LinkedHashSet<>(prices.reversed())));
+        assertThat(output).doesNotContain("misread");
     }
 }

@@ -7,13 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.exc.InvalidDefinitionException;
-import tools.jackson.databind.exc.MismatchedInputException;
-import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
 /**
  * The codec of one type, which notices where the type and the JSON do not fit each other. For a plain value it only
- * warns. For an event it also refuses what is certainly wrong, and fills in added primitives. Thread-safe.
+ * warns. For an event it also refuses to read what is certainly wrong, and fills in added primitives. Thread-safe.
  */
 public final class CheckedCodec<T> implements Codec<T> {
 
@@ -45,35 +42,28 @@ public final class CheckedCodec<T> implements Codec<T> {
     @Override
     public byte[] encode(T value) {
         byte[] json = exact.write(value);
-        if (isEvent && !isWriteOnly) {
+        if (isEvent && !isWriteOnly || written.isDue(json)) {
             readBack(json);
-        } else if (written.isDue(json)) {
-            readBack(json);
-            written.add(json);
         }
         return json;
     }
 
+    /** The program may write only for other readers, so a value that does not come back is written all the same. */
     private void readBack(byte[] json) {
         try {
-            var unused = decode(json);
-        } catch (RuntimeException e) {
-            if (isEvent && !mayServeOtherReaders(e.getCause())) {
-                throw new IllegalArgumentException("the event is not written, because its codec could not read it (a"
-                        + " field of an abstract type needs @JsonTypeInfo): " + e.getMessage(), e);
+            T value = decode(json);
+            FieldChanges changes = written.isDue(json) ? exact.compare(json, value) : null;
+            if (changes != null && !changes.emptied.isEmpty()) {
+                onMisread("the fields " + changes.emptied + " are written, but are empty when they are read back."
+                        + " Give each a setter, or a parameter in the constructor");
             }
+        } catch (RuntimeException e) {
             isWriteOnly = true;
             warnings.tell("unreadable", () -> "a " + type.toCanonical() + " is written that its own codec cannot read,"
-                    + " so a read or an update of its stream with this codec will fail: " + e.getMessage());
+                    + " so a read or an update of its stream with this codec will fail (a field of an abstract type"
+                    + " needs @JsonTypeInfo): " + e.getMessage());
         }
-    }
-
-    /** The JSON is whole if the class only lacks a constructor or a setter, as it may in a program that only writes. */
-    private static boolean mayServeOtherReaders(@Nullable Throwable failure) {
-        return failure instanceof UnrecognizedPropertyException || failure instanceof InvalidDefinitionException bad
-                && (bad.getType() == null || !bad.getType().isAbstract())
-                || failure instanceof MismatchedInputException mismatch
-                        && mismatch.getOriginalMessage().contains("property-based Creator");
+        written.add(json);
     }
 
     @Override

@@ -4,11 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /** The fields, at any depth, in which stored JSON differs from the JSON of the value that was read from it. */
 final class FieldChanges {
 
+    /** Each compared element of an array may have to be sought among all the others. */
+    private static final int SOUGHT_MAX = 100;
+
+    /** The fields that were stored with content, and of which the value has nothing. */
+    final Set<String> emptied = new TreeSet<>();
     /** The stored fields that the value has dropped. */
     final Set<String> dropped = new TreeSet<>();
     /** The value's fields that were not stored, and are null, zero, false or empty. */
@@ -26,13 +32,17 @@ final class FieldChanges {
 
     private void compare(JsonNode stored, JsonNode read) {
         if (stored.isArray() && read.isArray()) {
-            for (int index = 0; index < Math.min(stored.size(), read.size()); index++) {
-                compare(stored.get(index), read.get(index));
-            }
+            // A set comes back in an order of its own.
+            IntStream.range(0, Math.min(stored.size(), read.size()))
+                    .filter(index -> !stored.get(index).equals(read.get(index))).limit(SOUGHT_MAX)
+                    .forEach(index -> compare(stored.get(index), closest(stored.get(index), read.get(index), read)));
         } else if (stored.isObject() && read.isObject()) {
             List<String> added = new ArrayList<>(read.propertyNames());
             added.removeIf(stored::has);
             stored.forEachEntry((name, value) -> {
+                if (!isBlank(value) && isBlank(read.path(name))) {
+                    emptied.add(CodecWarnings.shown(name));
+                }
                 if (read.has(name)) {
                     compare(value, read.get(name));
                     if (value.isFloatingPointNumber() && read.get(name).isIntegralNumber()) {
@@ -44,6 +54,18 @@ final class FieldChanges {
             });
             added.stream().filter(name -> isBlank(read.get(name))).map(CodecWarnings::shown).forEach(unfilled::add);
         }
+    }
+
+    private static JsonNode closest(JsonNode stored, JsonNode atSameIndex, JsonNode read) {
+        return read.valueStream().reduce(atSameIndex,
+                (best, other) -> equalLeaves(stored, other) > equalLeaves(stored, best) ? other : best);
+    }
+
+    private static int equalLeaves(JsonNode one, JsonNode other) {
+        return one.isObject()
+                ? one.propertyStream().mapToInt(field -> equalLeaves(field.getValue(), other.path(field.getKey())))
+                        .sum()
+                : one.equals(other) ? 1 : 0;
     }
 
     private void onMissing(String name, JsonNode value, JsonNode read, List<String> added) {

@@ -34,6 +34,7 @@ public final class LoneTypeDecoder implements Function<byte[], @Nullable Object>
 
     private static final String PROPERTY = "type";
     private static final String VIEW = "view";
+    private static final String PASSES = "passes";
     private static final int SEARCHED_MAX = 100_000;
     private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(30);
 
@@ -43,9 +44,9 @@ public final class LoneTypeDecoder implements Function<byte[], @Nullable Object>
     private final LogStream<byte[]> stream;
     private final String ownName;
     private final boolean isDeclared;
-    private final CodecWarnings warnings = new CodecWarnings();
     private boolean isOneOfTheTypes;
     private boolean hasTakenOthers;
+    private boolean needsNoSearch;
 
     private LoneTypeDecoder(ObjectMapper mapper, Codec<?> codec, AnnotatedClass type, Projection projection) {
         this.mapper = mapper;
@@ -91,7 +92,12 @@ public final class LoneTypeDecoder implements Function<byte[], @Nullable Object>
                 projection.warnings().set(VIEW, null);
             }
             isOneOfTheTypes = true;
+            if (isDeclared) {
+                needsNoSearch = true;
+                projection.warnings().set(PASSES, null);
+            }
         } else if (name != null && !takes(name)) {
+            projection.warnings().countPassed(CodecWarnings.shown(name));
             return null;
         }
         return codec.decode(json);
@@ -103,8 +109,11 @@ public final class LoneTypeDecoder implements Function<byte[], @Nullable Object>
             hasTakenOthers = true;
             projection.warnings().set(VIEW, "reads as " + ownName + withRemedy(otherName));
         } else if (isOneOfTheTypes && !isDeclared) {
-            warnings.tell(otherName,
-                    () -> "the listener '" + projection.consumer() + "' passes" + withRemedy(otherName));
+            projection.warnings().set(PASSES, "passes" + withRemedy(otherName));
+        } else if (isDeclared && !needsNoSearch) {
+            projection.warnings().set(PASSES, streamHasOwnName() ? null : "has found no value of the type '" + ownName
+                    + "', and passes all others. If \"type\" is ordinary data, give the class a field of that name");
+            needsNoSearch = true;
         }
         return !isOneOfTheTypes;
     }

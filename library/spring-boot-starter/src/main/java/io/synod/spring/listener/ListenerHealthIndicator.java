@@ -33,6 +33,10 @@ record ListenerHealthIndicator(SynodListeners listeners) implements HealthIndica
             if (!warnings.isEmpty()) {
                 details.put("warning", String.join(". Also, ", warnings));
             }
+            Map<String, Long> passed = listener.store().projection().warnings().passed();
+            if (!passed.isEmpty()) {
+                details.put("passed", passed);
+            }
             if (status.lastError() != null) {
                 details.put("lastError", detailsOf(status.lastError()));
             }

@@ -96,4 +96,20 @@ class ForeignEventsTests extends Applications {
         assertThat(new ListenerHealthIndicator(listeners).health().toString())
                 .contains("'c' has read values of other types as Paid");
     }
+
+    @Test
+    void healthCountsPassedValuesAndWarnsWhileTheDeclaredTypeDoesNotOccur() {
+        SynodListeners listeners = start(new Taking<Declared>() {});
+        reach(listeners, append(CANCELLED));
+        Shops.awaitHealth(listeners, "UP", "has found no value of the type 'Paid'");
+        reach(listeners, append(PAID, CANCELLED));
+        assertThat(Shops.health(listeners)).contains("passed={'Cancelled'=2}").doesNotContain("warning");
+    }
+
+    @Test
+    void healthWarnsOfValuesThatAClassWithoutANamePasses() {
+        SynodListeners listeners = start(new Taking<Paid>() {});
+        reach(listeners, append(PAID, CANCELLED));
+        Shops.awaitHealth(listeners, "UP", "passes the values of the type 'Cancelled'");
+    }
 }
