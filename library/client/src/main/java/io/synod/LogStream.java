@@ -1,5 +1,6 @@
 package io.synod;
 
+import io.synod.cluster.TimeGate;
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogPages;
 import io.synod.internal.read.ReadResult;
@@ -63,6 +64,11 @@ public final class LogStream<T> {
 
     ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
         return ask(into -> pages.readAfter(earlier.log(), earlier.next(), needsWhole, seen, into), entries);
+    }
+
+    /** Reads the streams, and keeps no value. The starter calls this by reflection, since it is no public API. */
+    boolean hasErased() {
+        return read(null, false, null, new Entries(new TimeGate(Long.MAX_VALUE), false)).hasOmittedErased();
     }
 
     private History<T> history(@Nullable Position from) {

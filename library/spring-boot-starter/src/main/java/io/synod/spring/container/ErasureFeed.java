@@ -2,6 +2,7 @@ package io.synod.spring.container;
 
 import io.synod.Codec;
 import io.synod.Log;
+import io.synod.LogStream;
 import io.synod.Position;
 import io.synod.answer.ErasureList;
 import java.lang.reflect.Method;
@@ -18,13 +19,8 @@ public final class ErasureFeed {
     /** The erasure of a stream's values before a position. */
     public record Erased(long instance, String stream, Position before) {}
 
-    private static final Method LIST =
-            Objects.requireNonNull(ReflectionUtils.findMethod(Log.class, "erasuresAfter", long.class, List.class),
-                    "the starter and synod-client must have the same version");
-
-    static {
-        ReflectionUtils.makeAccessible(LIST);
-    }
+    private static final Method LIST = internal(Log.class, "erasuresAfter", long.class, List.class);
+    private static final Method HAS_ERASED = internal(LogStream.class, "hasErased");
 
     private final Projection projection;
     private final Deque<Erased> waiting = new ArrayDeque<>();
@@ -38,6 +34,18 @@ public final class ErasureFeed {
         this.projection = projection;
         this.log = from == null ? null : from.log();
         this.listed = from == null ? 0 : from.instance() - 1;
+    }
+
+    private static Method internal(Class<?> type, String name, Class<?>... parameters) {
+        Method method = Objects.requireNonNull(ReflectionUtils.findMethod(type, name, parameters),
+                "the starter and synod-client must have the same version");
+        ReflectionUtils.makeAccessible(method);
+        return method;
+    }
+
+    /** Reads all of the listener's streams, and returns whether any erasure has taken a value from them. */
+    public boolean hasHitOwnStreams() {
+        return Objects.equals(true, ReflectionUtils.invokeMethod(HAS_ERASED, projection.hook().stream()));
     }
 
     /** Returns the erasures of the next instance that has any, if that is no later than a delivered instance. */

@@ -13,9 +13,9 @@ final class Outages {
 
     /**
      * The SQL states of a lost connection, a read-only standby, a refused login, a deadlock, a lack of resources, a
-     * shutdown, and a failing disk.
+     * lock timeout (in PostgreSQL and in H2), a shutdown, and a failing disk.
      */
-    private static final List<String> STATES = List.of("08", "25006", "28", "40", "53", "57P", "58");
+    private static final List<String> STATES = List.of("08", "25006", "28", "40", "53", "55P03", "HYT00", "57P", "58");
     private static final int CAUSES_MAX = 32;
 
     private Outages() {}

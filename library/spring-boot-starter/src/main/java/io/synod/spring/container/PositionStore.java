@@ -5,6 +5,7 @@ import io.synod.Position;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The place that has a listener's true position. Thread-safe. */
@@ -23,7 +24,8 @@ public interface PositionStore {
 
     Projection projection();
 
-    Cursor cursor(ConsumerClaim<byte[]> claim);
+    /** @param decoder throws for a value that this release cannot read */
+    Cursor cursor(ConsumerClaim<byte[]> claim, Function<byte[], ?> decoder);
 
     Progress progress();
 
@@ -61,7 +63,7 @@ public interface PositionStore {
     record InLog(Projection projection) implements PositionStore {
 
         @Override
-        public Cursor cursor(ConsumerClaim<byte[]> claim) {
+        public Cursor cursor(ConsumerClaim<byte[]> claim, Function<byte[], ?> decoder) {
             return BookmarkCursor.inLog(claim, projection.hook());
         }
 

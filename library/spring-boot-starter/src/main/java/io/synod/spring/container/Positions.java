@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class Positions {
 
     /** A reader waits for a minute before it says that no learner has a position. */
-    static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(90);
+    public static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(90);
 
     private static final Duration POLL = Duration.ofMillis(20);
 

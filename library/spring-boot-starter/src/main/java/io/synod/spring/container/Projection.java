@@ -15,11 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param erasure the application's method for erasures; null if it has none
  * @param table the name of the table of positions; empty for the default
- * @param fingerprint is the same for the same methods and streams, whatever the consumer's name
  */
 public record Projection(String consumer, List<String> streams, Synod synod, ResetHook hook,
         @Nullable BiConsumer<String, Position> erasure, String table, int revision, Duration lease, Set<Trait> traits,
-        int fingerprint, Warnings warnings) {
+        Warnings warnings) {
 
     /** What the listener's declaration and its application show. */
     public enum Trait {

@@ -2,6 +2,7 @@ package io.synod.spring.jdbc;
 
 import io.synod.Position;
 import io.synod.SynodException;
+import io.synod.spring.container.Positions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.log.LogAccessor;
@@ -33,19 +33,11 @@ final class ConsumerRow {
      * @param generation 0 in a new row
      * @param retried the parked value that was applied last, and that the log may still list as parked
      */
-    record State(@Nullable Position next, long epoch, long generation, @Nullable Position retried) {}
+    record State(@Nullable Position next, long epoch, long generation, @Nullable Position retried) {
 
-    /**
-     * The number that PostgreSQL must still have for a table, unless that table is missing.
-     *
-     * @param exists whether the catalog has confirmed the name, so that a statement may have it
-     */
-    record Guard(String table, long oid, boolean exists) {
-
-        /** The subquery only locks the table, so that nobody replaces it between this check and the handler. */
-        String condition() {
-            return " AND (to_regclass(?)::oid::bigint <> ?) IS NOT TRUE"
-                    + (exists ? " AND NOT EXISTS (SELECT 1 FROM " + table + " WHERE false)" : "");
+        /** A position of another log says nothing about this row. */
+        boolean isShortOf(@Nullable Position end) {
+            return end != null && (next == null || next.log().equals(end.log()) && Positions.isBefore(next, end));
         }
     }
 
@@ -241,15 +233,15 @@ final class ConsumerRow {
      * Changes the row and runs the work in one transaction. The update comes first, so a former owner runs no work, and
      * whoever holds a handler's locks also holds the lock of this row.
      *
-     * @return false, with nothing done, if the row or a guarded table is not as expected
+     * @return false, with nothing done, if the row is not as expected
      */
-    boolean change(State from, State to, List<Guard> guards, Consumer<TransactionStatus> work) {
+    boolean change(State from, State to, Consumer<TransactionStatus> work) {
         return Objects.equals(true, transactions.execute(status -> {
             if (!TransactionSynchronizationManager.hasResource(dataSource)) {
                 throw new IllegalStateException("the transaction manager does not share its connection with JDBC, so"
                         + " the position cannot be stored in the handler's transaction; give it a JpaDialect");
             }
-            boolean isUpdated = update(from, to, guards);
+            boolean isUpdated = update(from, to);
             if (isUpdated) {
                 work.accept(status);
                 // Otherwise the transaction would be rolled back without an exception.
@@ -261,13 +253,12 @@ final class ConsumerRow {
         }));
     }
 
-    private boolean update(State from, State to, List<Guard> guards) {
-        String guard = guards.stream().map(Guard::condition).collect(Collectors.joining());
+    private boolean update(State from, State to) {
         Position former = from.next();
         Position next = to.next();
         return jdbc.update("UPDATE " + table + " SET log_id = ?, next_instance = ?, next_index = ?, generation = ?,"
                 + " retried = ? WHERE consumer = ? AND epoch = ? AND generation = ? AND next_instance = ?"
-                + " AND next_index = ?" + guard, statement -> {
+                + " AND next_index = ?", statement -> {
                     statement.setString(1, next == null ? null : next.log());
                     statement.setLong(2, next == null ? 0 : next.instance());
                     statement.setInt(3, next == null ? 0 : next.index());
@@ -278,11 +269,6 @@ final class ConsumerRow {
                     statement.setLong(8, from.generation());
                     statement.setLong(9, former == null ? 0 : former.instance());
                     statement.setInt(10, former == null ? 0 : former.index());
-                    int last = 10;
-                    for (Guard one : guards) {
-                        statement.setString(++last, one.table());
-                        statement.setLong(++last, one.oid());
-                    }
                 }) == 1;
     }
 }

@@ -14,10 +14,9 @@ enum Doubt {
     PARTIAL("had no row in this database, and has begun at %s. Its tables lack the earlier values"),
     /** An event was read as its family's fallback type. */
     UNKNOWN("has passed events of a type that its release did not know, the last at %s"),
-    /** A table is no longer the one that the listener has written to. */
-    REPLACED("goes on although its table %s was replaced. That is right only if no rows were lost"),
-    /** A new consumer has continued the table of the same methods. */
-    RENAMED("has begun anew in the table %s, which the same methods have filled under another consumer's name");
+    /** A rollback has not rebuilt. */
+    KEPT("goes on with the tables of a higher revision, because it cannot decode the event at %s, and so could not"
+            + " make them again");
 
     private final String text;
 

@@ -18,6 +18,9 @@ final class LogWatch implements Runnable {
 
     private static final Duration GRACE = Duration.ofSeconds(2);
 
+    /** Searches of the listener's streams take at most a hundredth of the time. */
+    private static final int REST_PER_SEARCH = 99;
+
     private final Projection projection;
     private final ConsumerRow row;
     private final Notes notes;
@@ -26,6 +29,10 @@ final class LogWatch implements Runnable {
     private long soundNanos = System.nanoTime();
     private @Nullable ErasureFeed erasures;
     private @Nullable Position erasuresFrom;
+    /** Whether another stream was erased since the last search. It may have shared values with the listener's. */
+    private boolean isSearchDue;
+    private long nextSearchNanos = System.nanoTime();
+    private @Nullable String missed;
     private volatile @Nullable String problem;
 
     LogWatch(Projection projection, ConsumerRow row, Notes notes, BooleanSupplier isOwner) {
@@ -56,28 +63,36 @@ final class LogWatch implements Runnable {
                 + ". Unless 'synod consumers' shows that the owner is stuck, the owner writes to another database;"
                 + " give each database a consumer of its own";
         if (next != null && projection.erasure() == null) {
-            ErasureFeed.Erased missed = firstMissedErasure();
+            findMissedErasure();
             projection.warnings().set("erasure", missed == null ? null : "has no @SynodErasure method, so its tables"
-                    + " may still have what was erased from '" + missed.stream() + "' at instance " + missed.instance()
-                    + ". Add that method, or rebuild");
+                    + " may still have what was erased " + missed + ". Add that method, or rebuild");
         }
     }
 
-    private ErasureFeed.@Nullable Erased firstMissedErasure() {
+    private void findMissedErasure() {
         Position from = notes.position(Notes.ERASURES);
-        ErasureFeed feed =
-                erasures != null && Objects.equals(from, erasuresFrom) ? erasures : new ErasureFeed(projection, from);
-        erasures = feed;
-        erasuresFrom = from;
-        for (var next = feed.peek(Long.MAX_VALUE); !next.isEmpty(); next = feed.peek(Long.MAX_VALUE)) {
+        if (erasures == null || !Objects.equals(from, erasuresFrom)) {
+            erasures = new ErasureFeed(projection, from);
+            erasuresFrom = from;
+            isSearchDue = false;
+            missed = null;
+        }
+        for (var next = erasures.peek(Long.MAX_VALUE); !next.isEmpty(); next = erasures.peek(Long.MAX_VALUE)) {
             for (ErasureFeed.Erased one : next) {
                 if (reads(one.stream())) {
-                    return one;
+                    missed = "from '" + one.stream() + "' at instance " + one.instance();
+                    return;
                 }
             }
-            var unused = feed.pass(next);
+            isSearchDue = missed == null;
+            var unused = erasures.pass(next);
         }
-        return null;
+        long begun = System.nanoTime();
+        if (isSearchDue && begun - nextSearchNanos >= 0) {
+            missed = erasures.hasHitOwnStreams() ? "from its streams through another stream" : null;
+            isSearchDue = false;
+            nextSearchNanos = System.nanoTime() + (System.nanoTime() - begun) * REST_PER_SEARCH;
+        }
     }
 
     private boolean reads(String stream) {

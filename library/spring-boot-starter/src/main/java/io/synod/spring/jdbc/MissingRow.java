@@ -26,16 +26,19 @@ record MissingRow(Projection projection, ConsumerRow row, ConsumerClaim<byte[]> 
      */
     Map<Doubt, Position> admit(boolean hasVanished) throws InterruptedException {
         Position reached = claim.position();
-        if (hasVanished) {
+        ResetHook hook = projection.hook();
+        if (hasVanished && !hook.canUndo(hook.replayFrom(claim.origin()))) {
             throw refusal("has vanished while the listener ran. If a restore brings it back, the listener goes on");
         }
         // The consumer is new, or an operator has just chosen its position.
         if (reached == null || !Positions.isBefore(claim.origin(), reached)) {
+            if (hasVanished) {
+                requireNoRowToCome();
+            }
             return Map.of();
         }
         requireNoRowToCome();
         boolean isInMemory = isInMemory();
-        ResetHook hook = projection.hook();
         if (projection.has(Trait.HAS_NO_TABLES) && hook.method() == null && !isInMemory) {
             throw refusal("is missing, and the listener seems to use no database, so it would repeat its effects."
                     + " If so, give it transactionManager = \"none\"");

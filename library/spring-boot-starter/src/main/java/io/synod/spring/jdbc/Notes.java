@@ -21,6 +21,9 @@ record Notes(JdbcTemplate jdbc, String table, String prefix) {
     /** The position from whose instance on erasures have not reached the tables. */
     static final String ERASURES = "erasures";
 
+    /** Where the log ended when the last rebuild began. The tables are incomplete until the row is there. */
+    static final String REBUILD = "rebuild";
+
     private static final int TEXT_CHARS_MAX = 64;
 
     static Notes of(JdbcTemplate jdbc, String table, String consumer) {

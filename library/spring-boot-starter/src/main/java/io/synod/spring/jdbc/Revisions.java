@@ -79,7 +79,12 @@ final class Revisions {
 
     /** Returns whether the tables wait for a rebuild by this revision. */
     boolean isAheadOfTables() {
-        return projection.revision() > 0 && firstNumberOf(notes.all().getOrDefault(BUILT, "0")) < projection.revision();
+        return projection.revision() > 0 && built() < projection.revision();
+    }
+
+    /** Returns the revision that has last moved the row. */
+    long built() {
+        return firstNumberOf(notes.all().getOrDefault(BUILT, "0"));
     }
 
     /** Returns whether this revision alone has made the tables. */

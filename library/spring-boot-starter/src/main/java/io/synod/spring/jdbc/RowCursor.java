@@ -2,7 +2,9 @@ package io.synod.spring.jdbc;
 
 import io.synod.ConsumerClaim;
 import io.synod.LogGoneException;
+import io.synod.LogReader;
 import io.synod.Position;
+import io.synod.StreamEntry;
 import io.synod.SynodException;
 import io.synod.consumer.ConsumerPace;
 import io.synod.spring.container.Cursor;
@@ -11,11 +13,11 @@ import io.synod.spring.container.Projection;
 import io.synod.spring.container.Projection.Trait;
 import io.synod.spring.container.ResetHook;
 import io.synod.spring.jdbc.ConsumerRow.State;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.transaction.TransactionStatus;
@@ -35,20 +37,21 @@ final class RowCursor implements Cursor {
     private final ConsumerRow row;
     private final ConsumerClaim<byte[]> claim;
     private final ResetHook hook;
-    private final TableWatch tables;
+    private final Function<byte[], ?> decoder;
     private final ParkedNotes parkedNotes;
     private final ConsumerPace pace = new ConsumerPace(System.nanoTime());
     private State state = new State(null, 0, 0, null);
+    private @Nullable Position rebuildEnd;
     private long followedNanos = System.nanoTime();
     private long checkedNanos = System.nanoTime();
 
-    RowCursor(RowStore store, ConsumerClaim<byte[]> claim) {
+    RowCursor(RowStore store, ConsumerClaim<byte[]> claim, Function<byte[], ?> decoder) {
         this.store = store;
         this.projection = store.projection();
         this.row = store.row;
         this.claim = claim;
         this.hook = projection.hook();
-        this.tables = new TableWatch(projection, row, store.notes);
+        this.decoder = decoder;
         this.parkedNotes = new ParkedNotes(store.notes, claim, projection.warnings());
     }
 
@@ -56,6 +59,10 @@ final class RowCursor implements Cursor {
     public @Nullable Position load() throws InterruptedException {
         State found = row.findIfReadable();
         boolean isMissing = found == null || found.next() == null && found.generation() != claim.generation();
+        if (isMissing) {
+            // Only the consumer can still record that the tables have values which a rebuild must clear.
+            flush();
+        }
         Map<Doubt, Position> doubts = !isMissing ? Map.of()
                 : new MissingRow(projection, row, claim).admit(store.seenGeneration == claim.generation());
         fence(found == null);
@@ -69,10 +76,8 @@ final class RowCursor implements Cursor {
         }
         store.hasLoaded = true;
         parkedNotes.load();
-        tables.load();
         if (state.generation() != claim.generation()) {
             beginGeneration(doubts);
-            tables.load();
             store.readNotes();
         }
         try {
@@ -82,7 +87,7 @@ final class RowCursor implements Cursor {
                     + e.getMessage() + "). " + howToRebuild());
         }
         requireOwnRevision();
-        reviewTables();
+        rebuildEnd = store.notes.position(Notes.REBUILD);
         Position retried = state.retried();
         if (retried != null && claim.isPassed(retried)) {
             claim.unpark(retried);
@@ -119,20 +124,24 @@ final class RowCursor implements Cursor {
         boolean clearsAll = !isNew && replay.isWhole() && hook.canUndo(replay);
         // Where no rebuild is possible, an operator's reset says that this revision shall take the tables as they are.
         boolean isOwn = isFirst || !replay.skipsValues() || store.revisions.hasBuilt(state) || !canRebuild();
-        // Values that are erased by now never reach tables that begin empty.
-        Position clean = projection.erasure() == null && (isNew || clearsAll) ? projection.end() : null;
-        expect(row.change(state, to, List.of(), status -> {
+        boolean isRebuild = Positions.isBefore(origin, isFirst ? claim.position() : state.next())
+                || origin == null && !isNew;
+        Position end = projection.end();
+        expect(row.change(state, to, status -> {
             parkedNotes.write(to);
             undo.run();
             status.flush();
             Doubt.removeAll(store.notes);
             doubts.forEach((doubt, detail) -> doubt.note(store.notes, detail));
-            tables.onReset(isNew, clearsAll);
+            if (isRebuild) {
+                store.notes.put(Notes.REBUILD, end);
+            }
             if (isOwn) {
                 store.revisions.adopt(to);
             }
-            if (clean != null) {
-                store.notes.put(Notes.ERASURES, clean);
+            // Values that are erased by now never reach tables that begin empty.
+            if (projection.erasure() == null && (isNew || clearsAll)) {
+                store.notes.put(Notes.ERASURES, end);
             }
         }));
         state = to;
@@ -152,6 +161,14 @@ final class RowCursor implements Cursor {
             throw new SynodException("another revision than " + projection.revision() + " has handled values, and "
                     + hook.obstacle() + ". To go on without a rebuild, run " + projection.commandFor(state.next()));
         }
+        Position unreadable = store.revisions.built() > projection.revision() ? firstUnreadable() : null;
+        if (unreadable != null) {
+            expect(row.change(state, state, status -> {
+                store.revisions.adopt(state);
+                Doubt.KEPT.note(store.notes, unreadable);
+            }));
+            return;
+        }
         if (!claim.awaitHeld()) {
             throw new SynodException("the claim has ended before the rebuild");
         }
@@ -159,9 +176,32 @@ final class RowCursor implements Cursor {
         throw new HandoverException("rebuilds its tables for revision " + projection.revision());
     }
 
-    private void reviewTables() {
-        if (tables.hasNews()) {
-            expect(row.change(state, state, List.of(), status -> tables.review(state.next())));
+    /** Returns the first event that the tables have, and at which a rebuild by this release would stop. */
+    private @Nullable Position firstUnreadable() throws InterruptedException {
+        Position end = state.next();
+        try (LogReader<byte[]> reader = claim.follow(null)) {
+            while (end != null) {
+                StreamEntry<byte[]> entry = Positions.first(reader, end, Positions.SEARCH_TIMEOUT);
+                if (entry == null || !Positions.isBefore(entry.position(), end)) {
+                    break;
+                }
+                if (!entry.isErased() && !claim.isPassed(entry.position()) && !canDecode(entry.value())) {
+                    return entry.position();
+                }
+            }
+            return null;
+        }
+    }
+
+    private boolean canDecode(byte[] value) {
+        try {
+            var unused = decoder.apply(value);
+            return true;
+        } catch (SynodException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            logger.warn("the listener '" + hook.consumer() + "' does not rebuild, after a " + e.getClass().getName());
+            return false;
         }
     }
 
@@ -199,14 +239,7 @@ final class RowCursor implements Cursor {
 
     @Override
     public boolean advance(Position next, Runnable handler) {
-        change(at(next), row.hasLostCommit, status -> {
-            store.handlers.execute(handler);
-            if (tables.isSampleDue() && !status.isRollbackOnly()) {
-                // JPA takes its locks only when it writes.
-                status.flush();
-                tables.sample();
-            }
-        });
+        change(at(next), row.hasLostCommit, status -> store.handlers.execute(handler));
         pace.moved(false, System.nanoTime());
         return true;
     }
@@ -241,20 +274,14 @@ final class RowCursor implements Cursor {
      * success. The next update notices that. With {@code isChecked}, a further statement makes the culprit itself fail.
      */
     private void change(State to, boolean isChecked, Consumer<TransactionStatus> work) {
-        Consumer<TransactionStatus> all = status -> {
+        expect(row.change(state, to, status -> {
             parkedNotes.write(to);
             work.accept(status);
             store.revisions.onMoved(to);
             if (isChecked) {
                 var unused = row.read();
             }
-        };
-        boolean isDone = row.change(state, to, tables.guards(), all);
-        if (!isDone) {
-            // A migration may have replaced a table by a copy, which is no failure.
-            reviewTables();
-        }
-        expect(isDone || row.change(state, to, tables.guards(), all));
+        }));
         state = to;
     }
 
@@ -272,13 +299,14 @@ final class RowCursor implements Cursor {
         Position next = state.next();
         // A consumer at its origin counts as just set by an operator, so it leaves that place at once.
         boolean leavesOrigin = Objects.equals(next, claim.origin()) && Positions.isBefore(next, searched);
-        if (isAtEnd && searched != null && (next == null || leavesOrigin || !next.log().equals(searched.log())
+        boolean endsRebuild = state.isShortOf(rebuildEnd) && !Positions.isBefore(searched, rebuildEnd);
+        if (isAtEnd && searched != null && (next == null || leavesOrigin || endsRebuild
+                || !next.log().equals(searched.log())
                 || pace.isIdleMoveDue(searched.instance() - next.instance(), now))) {
             change(at(searched), false, status -> {});
             pace.moved(true, now);
         } else if (now - checkedNanos > CHECK_NANOS) {
             expect(state.equals(row.find()));
-            reviewTables();
         }
         if (now - followedNanos > FOLLOW_NANOS) {
             flush();

@@ -8,8 +8,10 @@ import io.synod.spring.container.Projection;
 import io.synod.spring.container.Projection.Trait;
 import io.synod.spring.jdbc.ConsumerRow.State;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -44,8 +46,8 @@ public final class RowStore implements PositionStore {
     }
 
     @Override
-    public Cursor cursor(ConsumerClaim<byte[]> claim) {
-        return new RowCursor(this, claim);
+    public Cursor cursor(ConsumerClaim<byte[]> claim, Function<byte[], ?> decoder) {
+        return new RowCursor(this, claim, decoder);
     }
 
     @Override
@@ -90,6 +92,10 @@ public final class RowStore implements PositionStore {
         if (state != null) {
             seenGeneration = state.generation();
             Doubt.show(notes.all(), projection);
+            Position end = notes.position(Notes.REBUILD);
+            projection.warnings().set(Notes.REBUILD, !state.isShortOf(end) ? null : "has not finished a rebuild, so its"
+                    + " tables are incomplete: they are at " + Objects.toString(state.next(), "the start") + " of "
+                    + end);
         }
     }
 

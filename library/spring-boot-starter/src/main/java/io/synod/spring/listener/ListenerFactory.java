@@ -58,13 +58,13 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
         LogConsumer<byte[]> unclaimed = consumers.get();
         PositionStore store = store(projection(List.of(streams), hook(stream), lease));
         requireFittingAttributes(store);
-        Dispatcher dispatcher = new Dispatcher(methods,
-                ListenerCodecs.decoder(beans, text("codec", SynodListener::codec, ""), methods, store.projection()),
-                store::onUnknownEvent);
+        Function<byte[], @Nullable Object> decoder =
+                ListenerCodecs.decoder(beans, text("codec", SynodListener::codec, ""), methods, store.projection());
+        Dispatcher dispatcher = new Dispatcher(methods, decoder, store::onUnknownEvent);
         HandlerObservations observations = new HandlerObservations(
                 beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP));
         Endpoint endpoint = new Endpoint(consumer, "the listener '" + consumer + "'", stream, consumers,
-                claim -> cursor(store, withEpoch(claim)),
+                claim -> cursor(store, withEpoch(claim), decoder),
                 (values, epoch) -> observations.observe(consumer, values, () -> dispatcher.handle(values, epoch)),
                 batchSize(), number("parkAfter", SynodListener::parkAfter, 0, 0), hungAfter, store);
         return new Listener(consumer, new ListenerContainer(endpoint, false), unclaimed,
@@ -77,11 +77,9 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
         if (!table.isEmpty() && !table.matches(IDENTIFIER + "(\\." + IDENTIFIER + "){0,2}")) {
             throw new IllegalStateException("positionTable is '" + table + "'; must be a name, such as shop.positions");
         }
-        List<String> names = methods.stream().map(one -> one.method.beanName() + "." + one.method.declared().getName())
-                .sorted().distinct().toList();
         return new Projection(consumer, streams, beans.getBean(Synod.class), hook,
                 erasure == null ? null : erasure::invoke, table, number("revision", SynodListener::revision, 0, 0),
-                lease, traits(), List.of(names, streams).hashCode(), new Warnings(consumer));
+                lease, traits(), new Warnings(consumer));
     }
 
     private Set<Trait> traits() {
@@ -118,14 +116,14 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
         }
     }
 
-    private static Cursor cursor(PositionStore store, ConsumerClaim<byte[]> claim) {
+    private static Cursor cursor(PositionStore store, ConsumerClaim<byte[]> claim, Function<byte[], ?> decoder) {
         Projection projection = store.projection();
         if (projection.has(Trait.STARTS_AT_END) && claim.position() == null && store.progress().generation() == 0) {
             // A reset makes the end the consumer's origin, so a new database does not get the older values either.
             projection.unclaimed().reset(projection.end());
             throw new Cursor.HandoverException("is new, and begins at the end of the log");
         }
-        return store.cursor(claim);
+        return store.cursor(claim, decoder);
     }
 
     private static ConsumerClaim<byte[]> withEpoch(@Nullable ConsumerClaim<byte[]> claim) {

@@ -104,4 +104,21 @@ class DeploymentTests extends Shops {
         awaitHealth(other, "DOWN", "a consumer of its own");
         assertThat(health(same)).startsWith("UP");
     }
+
+    @Test
+    void everyInstanceWarnsUntilARebuildHasEnded() {
+        SynodListeners old = start(manager, new Clearing());
+        reach(old, append("a"));
+        properties.put("revision", 1);
+        Clearing failing = new Clearing();
+        failing.afterWrite = _ -> {
+            throw new IllegalStateException("unexpected");
+        };
+        SynodListeners next = start(manager, failing);
+        awaitHealth(old, "UP", "tables are incomplete");
+        awaitHealth(next, "DOWN", "tables are incomplete");
+        failing.afterWrite = _ -> {};
+        until(() -> !(health(old) + health(next)).contains("warning"));
+        assertThat(rows()).containsExactly("a1");
+    }
 }

@@ -1,8 +1,11 @@
 package io.synod.spring.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.synod.Append;
 import io.synod.Position;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -76,5 +79,19 @@ class ListenerErasureTests extends Shops {
 
         start(manager, new Erasing());
         until(() -> rows().equals(List.of("c")));
+    }
+
+    @Test
+    void anErasureOfAnotherStreamWarnsOnlyIfItHasTakenAValueOfTheListener() {
+        SynodListeners listeners = start(manager, new Orders());
+        appendTo("bob", "b");
+        reach(listeners, log.append(Append.of("a").to("s", "ann")).join());
+        var _ = log.erase("bob");
+        await().during(Duration.ofMillis(1_500)).until(() -> !health(listeners).contains("warning"));
+        // A restart ends the rest after a search.
+        listeners.stop();
+        var _ = log.erase("ann");
+        listeners.start();
+        awaitHealth(listeners, "UP", "through another stream");
     }
 }

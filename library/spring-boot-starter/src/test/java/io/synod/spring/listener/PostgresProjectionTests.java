@@ -12,7 +12,6 @@ import jakarta.persistence.Id;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
@@ -130,8 +129,7 @@ class PostgresProjectionTests extends ProjectionTests {
 
     @Test
     void aValueWhoseHandlerSwallowsAFailedStatementIsNotLost() {
-        // The first transactions end with a query of their locks, which would fail at once.
-        append(Collections.nCopies(30, "a").toArray(String[]::new));
+        append("a");
         Position bad = append("bad", "b");
         SynodListeners listeners = start(manager, new Object() {
             @SynodListener(consumer = "c")
@@ -183,8 +181,6 @@ class PostgresProjectionTests extends ProjectionTests {
             assertThat(table()).isEqualTo("ac");
             assertThat(listeners.status("c").parked()).isEqualTo(1);
             listeners.stop();
-            assertThat(jdbc.queryForList("SELECT 1 FROM synod_consumers WHERE consumer LIKE '%/table/public.seen'"))
-                    .as("the note of the table that JPA has written to").hasSize(1);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.synod.spring.listener;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.synod.Position;
 import io.synod.Synod;
 import java.io.IOException;
@@ -8,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,17 +29,27 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Draws what happens to a service over the years. After each act the table must come to equal the log, or health must
- * be down with a command after which it does. A seed fixes the acts, but not the timing of threads.
+ * be down with a command after which it does. Then nothing may warn, and a migration must not even cause an error. A
+ * seed fixes the acts, but not the timing of threads.
  */
 @Timeout(300)
 class ProjectionLifeTests extends Shops {
 
     private enum Act {
-        DEPLOY, ROLL_BACK, RENAME, RESET, RESTORE_DATABASE, RESTORE_SCHEMA, RESTORE_LOG, DROP_TABLES, ERASE, KILL
+        DEPLOY, ROLL_BACK, MIGRATE, RESET, RESTORE_DATABASE, RESTORE_LOG, DROP_TABLES, ERASE, KILL
     }
 
-    private static final Set<Act> MAY_NEED_OPERATOR =
-            EnumSet.of(Act.RENAME, Act.RESTORE_DATABASE, Act.RESTORE_SCHEMA, Act.RESTORE_LOG, Act.DROP_TABLES);
+    /** The steps of each migration. The last one leaves a table of the former name, so that every dump still fits. */
+    private static final List<List<String>> MIGRATIONS = List.of(
+            List.of("ALTER TABLE shop.orders ADD note TEXT", "ALTER TABLE shop.orders DROP note"),
+            List.of("CREATE INDEX ON shop.orders (text)"),
+            List.of("ALTER TABLE shop.orders ENABLE ROW LEVEL SECURITY"),
+            List.of("BEGIN; LOCK shop.orders; CREATE TABLE shop.copy AS SELECT * FROM shop.orders;"
+                    + " DROP TABLE shop.orders; ALTER TABLE shop.copy RENAME TO orders; COMMIT"),
+            List.of("ALTER TABLE shop.orders RENAME TO sales; CREATE VIEW shop.orders AS SELECT * FROM shop.sales",
+                    "DROP VIEW shop.orders; ALTER TABLE shop.sales RENAME TO orders"));
+
+    private static final Set<Act> MAY_NEED_OPERATOR = EnumSet.of(Act.RESTORE_DATABASE, Act.RESTORE_LOG);
     /** An operator who came at once would hide what a listener does by itself. */
     private static final Duration OPERATOR_DELAY = Duration.ofSeconds(1);
 
@@ -64,7 +75,6 @@ class ProjectionLifeTests extends Shops {
     private final List<Instance> instances = new ArrayList<>();
     private final List<Act> history = new ArrayList<>();
     private final List<Position> logBackups = new ArrayList<>();
-    private String consumer = "c";
     private String continues = "";
     private int revision = 1;
     private int values;
@@ -103,33 +113,28 @@ class ProjectionLifeTests extends Shops {
         settle(seed, false);
         for (Act act : acts) {
             server().client("pg_dump", "-Fc", "-f", "all" + history.size());
-            server().client("pg_dump", "-Fc", "-n", "shop", "-f", "schema" + history.size());
             logBackups.add(synod.position().join());
             history.add(act);
             write();
-            perform(act);
+            perform(act, seed);
             settle(seed, MAY_NEED_OPERATOR.contains(act));
         }
     }
 
-    private void perform(Act act) throws Exception {
+    private void perform(Act act, long seed) throws Exception {
         switch (act) {
             case DEPLOY, ROLL_BACK -> {
                 revision = Math.max(0, revision + (act == Act.DEPLOY ? 1 : -1));
                 deploy();
             }
-            case RENAME -> {
-                stopAll();
-                consumer = consumer.equals("c") ? "d" : "c";
-                deploy();
-            }
-            case RESET -> log.consumer(consumer).resetToEarliest();
-            case RESTORE_DATABASE -> restore("all");
-            case RESTORE_SCHEMA -> restore("schema");
+            case MIGRATE -> migrate(seed);
+            case RESET -> log.consumer("c").resetToEarliest();
+            case RESTORE_DATABASE -> changeDatabase(
+                    () -> server().client("pg_restore", "--clean", "--if-exists",
+                            "all" + random.nextInt(history.size())));
             case RESTORE_LOG -> restoreLog();
-            case DROP_TABLES -> changeDatabase(() -> jdbc.execute(List.of("DROP TABLE shop.orders;" + ORDERS,
-                    "DROP TABLE synod_consumers", "DROP TABLE synod_consumers, shop.orders;" + ORDERS)
-                    .get(random.nextInt(3))));
+            case DROP_TABLES -> changeDatabase(() -> jdbc.execute(random.nextBoolean() ? "DROP TABLE synod_consumers"
+                    : "DROP TABLE synod_consumers, shop.orders;" + ORDERS));
             case ERASE -> {
                 var _ = log.erase("s" + random.nextInt(2));
             }
@@ -139,7 +144,7 @@ class ProjectionLifeTests extends Shops {
 
     /** Replaces the instances one by one. */
     private void deploy() {
-        properties.putAll(Map.of("consumer", consumer, "revision", revision));
+        properties.put("revision", revision);
         for (int i = 0; i < 2; i++) {
             instances.add(new Instance());
             write();
@@ -149,8 +154,20 @@ class ProjectionLifeTests extends Shops {
         }
     }
 
-    private void restore(String dump) {
-        changeDatabase(() -> server().client("pg_restore", "--clean", dump + random.nextInt(history.size())));
+    private void migrate(long seed) throws InterruptedException {
+        List<String> errors = lastErrors();
+        List<List<String>> drawn = new ArrayList<>(MIGRATIONS);
+        Collections.shuffle(drawn, random);
+        for (String step : drawn.stream().flatMap(List::stream).toList()) {
+            write();
+            jdbc.execute(step);
+            settle(seed, false);
+        }
+        assertThat(lastErrors()).as("seed %d after %s", seed, history).isEqualTo(errors);
+    }
+
+    private List<String> lastErrors() {
+        return instances.stream().map(one -> String.valueOf(one.listeners.status("c").lastError())).toList();
     }
 
     private void changeDatabase(Runnable change) {
@@ -202,20 +219,21 @@ class ProjectionLifeTests extends Shops {
     private void settle(long seed, boolean mayNeedOperator) throws InterruptedException {
         write();
         List<String> expected = log.stream("s*").read().values().stream().map(value -> value + revision).toList();
-        String remedy = "'synod consumers set " + consumer + " earliest'";
+        String remedy = "'synod consumers set c earliest'";
         boolean mayReset = mayNeedOperator;
         long begun = System.nanoTime();
         long quiet = begun;
-        while (!rows().equals(expected) || !healths().stream().allMatch(health -> health.startsWith("UP"))) {
+        while (!rows().equals(expected)
+                || !healths().stream().allMatch(health -> health.startsWith("UP") && !health.contains("warning"))) {
             if (System.nanoTime() - begun > 2 * PATIENCE.toNanos()) {
                 throw new AssertionError("seed " + seed + " after " + history + ": the table has " + rows()
                         + ", the log " + expected + ", and health is " + healths());
             }
             if (instances.stream()
-                    .noneMatch(one -> String.valueOf(one.listeners.status(consumer).problem()).contains(remedy))) {
+                    .noneMatch(one -> String.valueOf(one.listeners.status("c").problem()).contains(remedy))) {
                 quiet = System.nanoTime();
             } else if (mayReset && System.nanoTime() - quiet > OPERATOR_DELAY.toNanos()) {
-                log.consumer(consumer).resetToEarliest();
+                log.consumer("c").resetToEarliest();
                 mayReset = false;
             }
             Thread.sleep(50);

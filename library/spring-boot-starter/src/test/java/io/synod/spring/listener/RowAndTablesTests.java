@@ -7,7 +7,6 @@ import io.synod.Position;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -44,15 +43,6 @@ class RowAndTablesTests extends Shops {
     @BeforeEach
     void forgetMails() {
         MAILS.clear();
-    }
-
-    @Test
-    void anIdleListenerWarnsOfATableThatIsGone() {
-        SynodListeners listeners = start(manager, new Clearing());
-        reach(listeners, append("a"));
-        jdbc.execute("DROP TABLE shop.orders");
-
-        awaitHealth(listeners, "UP", "shop.orders, which does not exist now");
     }
 
     @Test
@@ -95,7 +85,7 @@ class RowAndTablesTests extends Shops {
 
     @Test
     void aRowThatVanishesIsAwaitedAlsoByAProcessThatStartsDuringTheRestore() throws SQLException {
-        SynodListeners listeners = start(manager, new Clearing());
+        SynodListeners listeners = start(manager, new Orders());
         reach(listeners, append("a"));
         until(() -> log.consumer("c").position() != null);
         jdbc.execute("CREATE TABLE shop.dump AS SELECT * FROM synod_consumers; DELETE FROM synod_consumers");
@@ -109,42 +99,25 @@ class RowAndTablesTests extends Shops {
         }
         reach(listeners, last);
         assertThat(rows()).containsExactly("a", "b");
-        assertThat(clearings).hasValue(0);
     }
 
-    @Test
-    void aCopiedTableIsAWarningAndADroppedOneStopsTheListener() {
+    @ParameterizedTest
+    @ValueSource(strings = {"TRUNCATE synod_consumers, shop.orders", "DROP TABLE synod_consumers"})
+    void aListenerWithAResetMethodRebuildsAfterTheLossOfItsRow(String loss) {
         SynodListeners listeners = start(manager, new Clearing());
         reach(listeners, append("a"));
-        jdbc.execute("CREATE TABLE shop.copy AS SELECT * FROM shop.orders; DROP TABLE shop.orders;"
-                + " ALTER TABLE shop.copy RENAME TO orders");
+        jdbc.execute(loss);
         reach(listeners, append("b"));
-        awaitHealth(listeners, "UP", "shop.orders was replaced");
-        assertThat(listeners.status("c").lastError()).isNull();
-
-        jdbc.execute("DROP TABLE shop.orders;" + ORDERS);
-        Position last = append("c");
-        awaitProblem(listeners, "shop.orders was dropped", "set c earliest");
-        assertThat(rows()).isEmpty();
-        takeLastAdvice(listeners);
-        reach(listeners, last);
-        assertThat(rows()).containsExactly("c");
-        until(() -> !health(listeners).contains("warning"));
+        assertThat(rows()).containsExactly("a", "b");
     }
 
     @Test
-    void aTableThatIsDroppedWhileATransactionWaitsForItGetsNoValue() throws SQLException {
-        SynodListeners listeners = start(manager, new Clearing());
-        reach(listeners, append("a"));
-        try (Connection migration = source.getConnection(); Statement statement = migration.createStatement()) {
-            migration.setAutoCommit(false);
-            statement.execute("DROP TABLE shop.orders;" + ORDERS);
-            append("b");
-            until(() -> !jdbc.queryForList("SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty());
-            migration.commit();
-        }
-        awaitProblem(listeners, "shop.orders was dropped");
-        assertThat(rows()).isEmpty();
+    void aSecondConsumerMayFillTheSameTable() {
+        fill(new Clearing());
+        properties.put("consumer", "d");
+        SynodListeners second = start(manager, new Clearing());
+        assertThat(second.await("d", append("b"), PATIENCE)).isTrue();
+        assertThat(rows()).containsExactly("a", "a", "b");
     }
 
     @Test
@@ -165,13 +138,6 @@ class RowAndTablesTests extends Shops {
     }
 
     @Test
-    void aSchemaThatIsRestoredWithoutThePositionStopsTheListener() {
-        jdbc.execute("CREATE TABLE shop.synod_consumers (consumer TEXT)");
-        restoreSchemaAfterAnotherValue();
-        awaitHealth(start(manager, new Orders()), "DOWN", "restored or made again with its schema");
-    }
-
-    @Test
     void aSchemaThatIsRestoredWithItsOwnTableOfPositionsCatchesUp() {
         properties.put("table", "shop.positions");
         restoreSchemaAfterAnotherValue();
@@ -189,33 +155,14 @@ class RowAndTablesTests extends Shops {
     }
 
     @Test
-    void aPositionOutsideTheSchemaIsAWarningAndIsNotLeftBehind() {
+    void aPositionInTheDefaultTableIsNotLeftBehind() {
         fill(new Orders());
         jdbc.execute("CREATE TABLE shop.synod_consumers (LIKE synod_consumers)");
-        SynodListeners before = start(manager, new Orders());
-        awaitHealth(before, "UP", "Move the rows to shop.synod_consumers");
-        before.stop();
         properties.put("table", "shop.synod_consumers");
         SynodListeners after = start(manager, new Orders());
         awaitProblem(after, "synod_consumers has one");
         jdbc.execute("INSERT INTO shop.synod_consumers SELECT * FROM synod_consumers");
         reach(after, append("b"));
-        assertThat(rows()).containsExactly("a", "b");
-    }
-
-    @Test
-    void aRenamedConsumerAppliesNothingTwiceInEitherDirection() {
-        fill(new Clearing());
-        properties.putAll(Map.of("consumer", "d", "park", 1));
-        SynodListeners renamed = start(manager, new Clearing());
-        awaitHealth(renamed, "DOWN", "as the consumer 'c'", "set d earliest");
-        assertThat(rows()).containsExactly("a");
-        renamed.reset("d");
-        assertThat(renamed.await("d", append("b"), PATIENCE)).isTrue();
-        renamed.stop();
-
-        properties.clear();
-        awaitProblem(start(manager, new Clearing()), "another consumer's name");
         assertThat(rows()).containsExactly("a", "b");
     }
 
