@@ -1,8 +1,8 @@
 package io.synod.service.learner;
 
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.boot.http.Handshakes;
+import io.synod.boot.observability.Meters;
 import io.synod.node.ServerNode;
 import io.synod.node.api.ConnectionApi;
 import io.synod.node.connection.Connections;
@@ -19,7 +19,7 @@ import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.socket.config.annotation.WebSocketConfigurer;
 import org.springframework.web.socket.config.annotation.WebSocketHandlerRegistry;
 
-/** Serves {@link ConnectionApi#WEB_SOCKET}. Its meter is {@code paxos.learner.connections}. */
+/** Serves {@link ConnectionApi#WEB_SOCKET}, and has its meters. */
 @Configuration(proxyBeanMethods = false)
 class ConnectionConfiguration implements WebSocketConfigurer {
 
@@ -45,9 +45,14 @@ class ConnectionConfiguration implements WebSocketConfigurer {
 
     @Bean
     MeterBinder connectionMetrics() {
-        return registry -> Gauge.builder("paxos.learner.connections", connections, Connections::count)
-                .description("Applications that are connected by URL, or read streams over a lasting connection")
-                .register(registry);
+        return registry -> {
+            Meters meters = new Meters(registry);
+            meters.gauge("paxos.learner.connections", connections::count);
+            connections.setListeners(new Connections.WriteListeners(
+                    registry.counter("paxos.learner.relay.delivered")::increment,
+                    registry.counter("paxos.learner.relay.refused")::increment,
+                    meters.writeTimer("paxos.learner.relay.latency")));
+        };
     }
 
     @Override

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,9 @@ public final class Connections implements AutoCloseable {
         }
     }
 
+    /** They are told on the loop's thread what becomes of the applications' writes. */
+    public record WriteListeners(LongConsumer delivered, Runnable refused, LongConsumer latencyNanos) {}
+
     private final ServerNode node;
     private final Supplier<CallServer> calls;
     private final Executor threads;
@@ -56,6 +60,7 @@ public final class Connections implements AutoCloseable {
     private final ByteBudget relayed = new ByteBudget(RELAYED_BYTES_MAX);
     private final Set<ApplicationConnection> open = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
+    private volatile WriteListeners listeners = new WriteListeners(count -> {}, () -> {}, nanos -> {});
 
     /**
      * @param calls gives the server of the node's calls, which does not exist yet when this object is made
@@ -116,6 +121,11 @@ public final class Connections implements AutoCloseable {
         return connection;
     }
 
+    /** Sets the listeners for the sessions that begin from now on. */
+    public void setListeners(WriteListeners listeners) {
+        this.listeners = listeners;
+    }
+
     /** Returns how many applications are connected. */
     public int count() {
         return open.size();
@@ -139,8 +149,8 @@ public final class Connections implements AutoCloseable {
     }
 
     SessionChannel sessionOf(Channel channel, @Nullable Caller caller) {
-        return new SessionChannel(channel, Rights.of(caller), node.learner(),
-                node.core().description().valueBytesMax(), relayed, threads, node.sharing().shareOf(caller));
+        return new SessionChannel(channel, Rights.of(caller), node, relayed, threads, node.sharing().shareOf(caller),
+                new SessionMeter(listeners));
     }
 
     LearnerHeartbeat heartbeat() {

@@ -7,6 +7,7 @@ import io.synod.learner.relay.RelayOutput;
 import io.synod.learner.relay.RelayedBlock;
 import io.synod.learner.relay.SessionClaim;
 import io.synod.learner.relay.SessionReport;
+import io.synod.node.ServerNode;
 import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.PositionGoneException;
@@ -50,6 +51,7 @@ final class SessionChannel implements RelayedBlock.Gate {
     private final Executor threads;
     private final Share share;
     private final Pool.Hold room;
+    private final SessionMeter meter;
 
     /** The bytes that this channel has taken from the budget, which all sessions of the learner share. */
     private final AtomicLong takenBytes = new AtomicLong();
@@ -61,14 +63,15 @@ final class SessionChannel implements RelayedBlock.Gate {
     private boolean mayLook;
     private boolean lacksLook;
 
-    SessionChannel(Channel channel, Rights rights, LearnerPart learner, int valueBytesMax, ByteBudget budget,
-            Executor threads, Share share) {
+    SessionChannel(Channel channel, Rights rights, ServerNode node, ByteBudget budget, Executor threads, Share share,
+            SessionMeter meter) {
+        this.meter = meter;
         this.share = share;
         this.room = share.open(Resource.RELAYED_BYTES);
         this.channel = channel;
         this.rights = rights;
-        this.learner = learner;
-        this.valueBytesMax = valueBytesMax;
+        this.learner = node.learner();
+        this.valueBytesMax = node.core().description().valueBytesMax();
         this.budget = budget;
         this.threads = threads;
     }
@@ -86,7 +89,7 @@ final class SessionChannel implements RelayedBlock.Gate {
     private void serve(boolean mayWait, Consumer<Throwable> onEnd) {
         try {
             for (int seen = news.get(); seen > 0; seen = news.addAndGet(-seen)) {
-                for (held = held == null ? channel.poll() : held; held != null; held = channel.poll()) {
+                for (held = held == null ? poll() : held; held != null; held = poll()) {
                     if (!(claim == 0 ? open(held, mayWait) : submit(held, mayWait))) {
                         threads.execute(() -> serve(true, onEnd));
                         return;
@@ -101,6 +104,14 @@ final class SessionChannel implements RelayedBlock.Gate {
                 threads.execute(this::release);
             }
         }
+    }
+
+    private @Nullable ByteBuffer poll() throws IOException {
+        ByteBuffer message = channel.poll();
+        if (message != null && claim != 0) {
+            meter.onMessage(message.remaining(), System.nanoTime());
+        }
+        return message;
     }
 
     private boolean open(ByteBuffer message, boolean mayWait) throws IOException, InterruptedException {
@@ -190,6 +201,7 @@ final class SessionChannel implements RelayedBlock.Gate {
             case RelayOutput.Reported reported -> {
                 free(reported.freedBytes());
                 report(reported.report());
+                meter.onReported(reported, System.nanoTime());
             }
             case RelayOutput.ReplayNeeded needed -> threads.execute(() -> replay(needed));
         }
