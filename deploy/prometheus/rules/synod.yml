@@ -14,8 +14,8 @@ groups:
       - alert: SynodNoLeader
         expr: >-
           (sum by (cluster) (paxos_proposer_leader)
-          or 0 * max by (cluster) (paxos_cluster_acceptors)
-          or vector(0) unless on () paxos_cluster_acceptors) == 0
+          or 0 * max by (cluster) (paxos_cluster_acceptors or up{job="synod"})
+          or vector(0) unless on () (paxos_cluster_acceptors or up{job="synod"})) == 0
         for: 10s
         labels: {severity: critical}
         annotations:
@@ -71,9 +71,12 @@ groups:
 
       # The first part waits for a minute. Of a small disk more than a tenth is free when a service there stops taking anything new.
       # A busy one fills the rest within seconds, so the other parts do not wait.
+      # Other Spring applications publish disk_free_bytes too, so the first part also asks for a metric of Synod.
       - alert: SynodDiskNearlyFull
         expr: >-
-          min by (instance, path) (disk_free_bytes < disk_total_bytes / 10 and disk_free_bytes offset 1m < disk_total_bytes / 10)
+          min by (cluster, instance, path)
+          (disk_free_bytes < disk_total_bytes / 10 and disk_free_bytes offset 1m < disk_total_bytes / 10)
+          and on (cluster, instance) paxos_cluster_acceptors
           or paxos_acceptor_disk_free_bytes < 2 * paxos_acceptor_disk_free_min_bytes
           or paxos_learner_disk_free_bytes < 2 * paxos_learner_disk_free_min_bytes
         labels: {severity: critical}
@@ -100,10 +103,11 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} was asked to trim up to {{ $value }}, and a learner holds that up"
 
+      # Learners are scraped at different moments. Only the sample before another learner's last is surely older than this one's.
       - alert: SynodLearnerLag
         expr: >-
           paxos_learner_gap_instances > 5000
-          or max by (cluster) (paxos_learner_delivered_instance)
+          or max by (cluster) (paxos_learner_delivered_instance - idelta(paxos_learner_delivered_instance[5m]))
           - on (cluster) group_right paxos_learner_delivered_instance > 5000
         for: 1m
         labels: {severity: warning}

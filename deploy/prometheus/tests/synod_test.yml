@@ -246,6 +246,10 @@ tests:
   # A disk with a twentieth free, and one with half.
   - interval: 5s
     input_series:
+      - series: 'paxos_cluster_acceptors{instance="acceptor-0"}'
+        values: '3x30'
+      - series: 'paxos_cluster_acceptors{instance="acceptor-1"}'
+        values: '3x30'
       - series: 'disk_free_bytes{instance="acceptor-0", path="/var/lib/synod"}'
         values: '5x30'
       - series: 'disk_total_bytes{instance="acceptor-0", path="/var/lib/synod"}'
@@ -262,6 +266,26 @@ tests:
         alertname: SynodDiskNearlyFull
         exp_alerts:
           - exp_labels: {severity: "critical", instance: "acceptor-0", path: "/var/lib/synod"}
+            exp_annotations: {summary: "5B are free on the disk of acceptor-0, which soon takes nothing new"}
+
+  # A full disk is named with its cluster, and that of another application raises no alert.
+  - interval: 5s
+    input_series:
+      - series: 'paxos_cluster_acceptors{cluster="east", instance="acceptor-0"}'
+        values: '3x30'
+      - series: 'disk_free_bytes{cluster="east", instance="acceptor-0"}'
+        values: '5x30'
+      - series: 'disk_total_bytes{cluster="east", instance="acceptor-0"}'
+        values: '100x30'
+      - series: 'disk_free_bytes{instance="shop"}'
+        values: '5x30'
+      - series: 'disk_total_bytes{instance="shop"}'
+        values: '100x30'
+    alert_rule_test:
+      - eval_time: 1m30s
+        alertname: SynodDiskNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: "critical", cluster: "east", instance: "acceptor-0"}
             exp_annotations: {summary: "5B are free on the disk of acceptor-0, which soon takes nothing new"}
 
   # Disks of 2 GiB: a learner's fills up, and has more than a tenth free when the learner would pause; an acceptor's does not.
@@ -361,6 +385,43 @@ tests:
             exp_annotations: {summary: "learner-1 is 6000 instances behind"}
           - exp_labels: {severity: "warning", instance: "learner-2"}
             exp_annotations: {summary: "learner-2 is 9000 instances behind"}
+
+  # Learners 0 and 1 are in step, and scraped each minute, 30 s apart. Learner 2 stands still.
+  - interval: 30s
+    input_series:
+      - series: 'paxos_learner_delivered_instance{instance="learner-0"}'
+        values: '0 _ 20000 _ 40000 _ 60000 _ 80000'
+      - series: 'paxos_learner_delivered_instance{instance="learner-1"}'
+        values: '_ 10000 _ 30000 _ 50000 _ 70000 _'
+      - series: 'paxos_learner_delivered_instance{instance="learner-2"}'
+        values: '0 _ 0 _ 0 _ 0 _ 0'
+    promql_expr_test:
+      - expr: count by (instance) (count_over_time(ALERTS{alertname="SynodLearnerLag", alertstate="pending"}[5m]))
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{instance="learner-2"}', value: 1}
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: SynodLearnerLag
+        exp_alerts:
+          - exp_labels: {severity: "warning", instance: "learner-2"}
+            exp_annotations: {summary: "learner-2 is 60000 instances behind"}
+
+  # All services of one cluster are down, while another cluster works.
+  - interval: 5s
+    input_series:
+      - series: 'up{job="synod", cluster="east", instance="replica-0"}'
+        values: '0x10'
+      - series: 'paxos_cluster_acceptors{cluster="west", instance="replica-0"}'
+        values: '1x10'
+      - series: 'paxos_proposer_leader{cluster="west", instance="replica-0"}'
+        values: '1x10'
+    alert_rule_test:
+      - eval_time: 30s
+        alertname: SynodNoLeader
+        exp_alerts:
+          - exp_labels: {severity: "critical", cluster: "east"}
+            exp_annotations: {summary: "No proposer leads, so nothing is decided"}
 
   # An erasure that stays incomplete, and one that completes.
   - interval: 1m
