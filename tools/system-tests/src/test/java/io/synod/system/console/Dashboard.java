@@ -1,6 +1,7 @@
 package io.synod.system.console;
 
 import io.synod.system.support.Synod;
+import io.synod.system.support.http.PrometheusApi;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,6 +32,10 @@ record Dashboard(String file, JsonNode json) {
         }
     }
 
+    static Dashboard overview() {
+        return read(Synod.root().resolve(DIRECTORY).resolve("overview.json"));
+    }
+
     private static Dashboard read(Path file) {
         try {
             return new Dashboard(file.getFileName().toString(), JSON.readTree(Files.readString(file)));
@@ -53,6 +58,60 @@ record Dashboard(String file, JsonNode json) {
                     .replace("$instance", ".*"));
         }
         return queries;
+    }
+
+    /** Returns the query of the line with a legend, over all that has happened since the services started. */
+    String total(String legend) {
+        return panels().stream().flatMap(panel -> panel.path("targets").valueStream())
+                .filter(target -> target.path("legendFormat").asString().equals(legend)).findFirst().orElseThrow()
+                .path("expr").asString().replace("rate(", "(").replace("[$__rate_interval]", "");
+    }
+
+    static boolean isTile(JsonNode panel) {
+        return panel.path("type").asString().equals("stat");
+    }
+
+    /** Returns the text and the colour of each tile, by the rules of Grafana's panel type "stat". */
+    List<String> tiles(PrometheusApi api) {
+        return panels().stream().filter(Dashboard::isTile).map(panel -> tile(panel, api)).toList();
+    }
+
+    private static String tile(JsonNode panel, PrometheusApi api) {
+        JsonNode config = panel.path("fieldConfig");
+        List<String> shown = new ArrayList<>();
+        for (JsonNode target : panel.path("targets")) {
+            String query = target.path("expr").asString();
+            // Of a range, a tile shows the last point of every series, however old that is.
+            boolean isInstant = target.path("instant").asBoolean(false) && !target.path("range").asBoolean(false);
+            for (JsonNode series : api.results(isInstant ? query : "last_over_time((" + query + ")[15m:1s])")) {
+                String name = target.path("legendFormat").asString().replace("{{instance}}",
+                        series.at("/metric/instance").asString(""));
+                String value = series.at("/value/1").asString();
+                String text = switch (panel.at("/options/textMode").asString()) {
+                    case "name" -> name;
+                    case "value" -> value;
+                    default -> name + " " + value;
+                };
+                shown.add(text + " " + colour(config, name, Double.parseDouble(value)));
+            }
+        }
+        return shown.isEmpty() ? config.at("/defaults/noValue").asString("No data") : String.join(", ", shown);
+    }
+
+    private static String colour(JsonNode config, String name, double value) {
+        JsonNode steps = config.at("/defaults/thresholds/steps");
+        for (JsonNode override : config.path("overrides")) {
+            if (override.at("/matcher/options").asString().equals(name)) {
+                steps = override.at("/properties/0/value/steps");
+            }
+        }
+        String colour = "by Grafana's default thresholds";
+        for (JsonNode step : steps) {
+            if (step.path("value").isNull() || value >= step.path("value").asDouble()) {
+                colour = step.path("color").asString();
+            }
+        }
+        return colour;
     }
 
     /** A panel's name for a message. */

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /**
  * A Prometheus that scrapes a cluster of processes, configured as deploy/prometheus says, but for who belongs to the
- * cluster, and that it scrapes each second.
+ * cluster, and that it scrapes each second. Alerts that wait for less than a minute fire at once.
  */
 final class PrometheusProcess implements AutoCloseable {
 
@@ -49,7 +49,8 @@ final class PrometheusProcess implements AutoCloseable {
             Files.writeString(configuration, Files.readString(source.resolve("prometheus.yml"))
                     .replace("scrape_interval: 5s", "scrape_interval: 1s")
                     .replace("evaluation_interval: 5s", "evaluation_interval: 1s"));
-            Files.copy(source.resolve("rules/synod.yml"), directory.resolve("rules/synod.yml"));
+            Files.writeString(directory.resolve("rules/synod.yml"),
+                    Files.readString(source.resolve("rules/synod.yml")).replaceAll("for: \\d+s", "for: 0s"));
             Files.writeString(directory.resolve("targets/cluster.yml"), cluster.services().stream()
                     .map(service -> "- {targets: [\"127.0.0.1:" + cluster.httpPort(service) + "\"], labels: {instance: "
                             + service + "}}")

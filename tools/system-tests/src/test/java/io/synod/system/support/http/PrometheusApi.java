@@ -35,11 +35,15 @@ public final class PrometheusApi {
         }
     }
 
+    /** Returns a query's results, each with its labels as {@code metric}, and its time and {@code value}. */
+    public JsonNode results(String query) {
+        return data("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8)).path("result");
+    }
+
     /** Returns the values of a query's results that are numbers. */
     public List<Double> values(String query) {
-        JsonNode answer = data("/api/v1/query?query=" + URLEncoder.encode(query, StandardCharsets.UTF_8));
         List<Double> values = new ArrayList<>();
-        for (JsonNode result : answer.path("result")) {
+        for (JsonNode result : results(query)) {
             double value = Double.parseDouble(result.path("value").path(1).asString("NaN").replace("Inf", "Infinity"));
             if (Double.isFinite(value)) {
                 values.add(value);
