@@ -47,10 +47,10 @@ function tell(kind, detail) {
     'wrong-token': ['bad', 'This token is not known here. Enter another.'],
     'role-too-small': ['warn', `This token does not suffice: ${detail}.`],
     'too-many-tries': ['bad', 'Too many wrong tokens came from here. Wait a second, then enter the right one.'],
-    ok: ['', 'The token is used only in this tab, and forgotten when it is closed.'],
+    ok: ['', ''],
   }[kind];
   if (!said || (kind === 'ok' && state.className === 'warn')) return;
-  form.hidden = false;
+  form.hidden = kind === 'ok';
   forget.hidden = !token();
   state.className = said[0];
   if (state.textContent !== said[1]) state.textContent = said[1];
@@ -70,4 +70,9 @@ form.addEventListener('submit', (event) => {
   event.preventDefault();
   if (field.value.trim()) use(field.value.trim());
 });
-forget.addEventListener('click', () => use(''));
+forget.addEventListener('click', () => {
+  forget.parentElement.hidePopover();
+  use('');
+  form.hidden = false;
+  field.focus();
+});

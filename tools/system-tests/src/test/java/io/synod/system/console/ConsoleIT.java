@@ -119,6 +119,7 @@ class ConsoleIT {
             enter(browser, guarded.token("reader"));
             verdict(browser, "Healthy.");
             says(browser, "#names-state", "No value has a stream yet.");
+            browser.await("the form is hidden", SOON, "!document.getElementById('access').checkVisibility()");
             browser.type("s", "from who may not", Keys.ENTER);
             access(browser, "takes the role submitter, and the token of reader has the role reader");
             enter(browser, guarded.token("operator"));
@@ -131,8 +132,12 @@ class ConsoleIT {
             browser.await("the state is shown", SOON,
                     "document.getElementById('state-text').textContent.includes('incarnation')");
             browser.click("#state button");
+            browser.click("[popovertarget=menu]");
+            picture(browser, "logged-in");
             browser.click("#forget");
             verdict(browser, "A token is needed.");
+            browser.type(guarded.token("reader"), Keys.ENTER);
+            verdict(browser, "Healthy.");
         }
     }
 
