@@ -92,6 +92,9 @@ class PagesTests {
         // A walk through the clients would also find the pages of installed packages.
         List<Path> pages = new ArrayList<>(Stream.of("DRIVERS.md", "python/README.md", "typescript/README.md")
                 .map(ROOT.resolve("clients")::resolve).toList());
+        for (String role : List.of("acceptor", "proposer", "learner", "client", "replica")) {
+            pages.add(ROOT.resolve(role + "-service/README.md"));
+        }
         for (String folder : List.of("docs", "deploy")) {
             pages.addAll(pagesIn(folder));
         }
