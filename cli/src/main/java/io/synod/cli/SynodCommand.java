@@ -48,7 +48,9 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +81,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         usageHelpAutoWidth = true)
 public final class SynodCommand implements Runnable {
 
-    /** The commands of this jar, in the order of the help. The commands of the tools follow {@code simulate}. */
+    /** The commands of this jar, in the order of the manual. The commands of the tools follow {@code simulate}. */
     private static final List<Class<?>> COMMANDS = List.of(DemoCommand.class, UpCommand.class, InitCommand.class,
             StartCommand.class,
             StopCommand.class, RestartCommand.class, StatusCommand.class, MembersCommand.class, UpgradeCommand.class,
@@ -90,6 +92,17 @@ public final class SynodCommand implements Runnable {
             RecoverCommand.class, BackupCommand.class, RestoreCommand.class, KeygenCommand.class, BenchCommand.class,
             KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class,
             SecretsCommand.class, RunCommand.class, CompletionCommand.class, VersionCommand.class, HelpCommand.class);
+
+    /** The help lists the commands under these headings. */
+    private static final List<Map.Entry<String, String>> TASKS = List.of(
+            Map.entry("Run a cluster on this host", "demo up start stop restart logs"),
+            Map.entry("Write and read the log", "submit tail streams consumers objects export import"),
+            Map.entry("Deploy and secure a cluster", "init run keygen token secrets"),
+            Map.entry("Watch and change a cluster", "status members upgrade"),
+            Map.entry("Drop and erase values", "retention trim erase erasures"),
+            Map.entry("Back up and repair", "backup restore scrub repair rejoin recover"),
+            Map.entry("Measure and test", "bench client learner simulate torture"),
+            Map.entry("Get help", "help version completion"));
 
     /**
      * The argument of these commands is a stream's name, which may begin with {@code @}. Picocli would replace such an
@@ -164,7 +177,20 @@ public final class SynodCommand implements Runnable {
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         describeExitStatuses(commandLine);
         commandLine.getSubcommands().values().forEach(command -> hideStandardOptions(command.getCommandSpec()));
+        commandLine.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, SynodCommand::listByTask);
         return commandLine;
+    }
+
+    private static String listByTask(CommandLine.Help help) {
+        StringBuilder text = new StringBuilder();
+        for (Map.Entry<String, String> task : TASKS) {
+            Map<String, CommandLine.Help> commands = new LinkedHashMap<>();
+            Arrays.stream(task.getValue().split(" ", -1))
+                    .forEach(name -> commands.computeIfAbsent(name, help.subcommands()::get));
+            text.append(help.createHeading("%n" + task.getKey() + ":%n")).append(help.commandList(commands));
+        }
+        return text.toString();
     }
 
     private static int reportFailure(Exception failure, CommandLine command) {

@@ -15,8 +15,8 @@ import java.util.ServiceLoader;
 public interface ToolCommands {
 
     /**
-     * Returns the classes of the commands, in the order of the help. Each class is a command as {@link SynodCommand}
-     * describes it.
+     * Returns the classes of the commands, in the order of the manual. Each class is a command as {@link SynodCommand}
+     * describes it, and the help lists it only if that class names it under a task.
      */
     List<Class<?>> commands();
 

@@ -42,6 +42,17 @@ class CommandReferenceTests {
     }
 
     @Test
+    void theHelpListsEveryCommandUnderOneTask() {
+        CommandLine all = SynodCommand.commandLine();
+        List<String> visible = all.getSubcommands().values().stream()
+                .filter(command -> !command.getCommandSpec().usageMessage().hidden()).map(CommandLine::getCommandName)
+                .toList();
+        assertThat(help(all).lines().filter(line -> line.matches("  [a-z].*")))
+                .map(line -> line.strip().split(" ", 2)[0]).as("the commands in SynodCommand.TASKS")
+                .containsExactlyInAnyOrderElementsOf(visible);
+    }
+
+    @Test
     void theScriptPrintsTheHelpOfEveryCommand() {
         helpOfAll().forEach((command, help) -> {
             Commands.Ended ended = Commands.run(SOON, List.of("./synod", "help", command));
