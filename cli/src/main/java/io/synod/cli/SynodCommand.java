@@ -177,6 +177,8 @@ public final class SynodCommand implements Runnable {
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         describeExitStatuses(commandLine);
         commandLine.getSubcommands().values().forEach(command -> hideStandardOptions(command.getCommandSpec()));
+        commandLine.getSubcommands().values()
+                .forEach(command -> command.getCommandSpec().preprocessor(new MemberSpelling()));
         commandLine.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, SynodCommand::listByTask);
         return commandLine;

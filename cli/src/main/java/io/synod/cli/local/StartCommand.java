@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "start", description = {
         "Starts the first N processes of a role, unless they already run: \"start acceptor 3\" starts acceptors 0 to "
                 + "2. Roles may be started in any order.",
+        "N is a count, and no id. To start one process by its name, use \"restart acceptor-1\".",
         "The first start in an empty data directory fixes the numbers of acceptors, proposers and learners: N gives "
                 + "the number for ROLE, and the options give the others. While the cluster runs, a larger N adds "
                 + "members. The number of clients is not fixed.",

@@ -77,7 +77,7 @@ public final class MembersCommand extends Subcommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = "${COMPLETION-CANDIDATES}")
     private @Nullable Action action;
 
-    /** After {@code lead}, the id stands in this place. */
+    /** After {@code lead}, the id may stand in this place. */
     @Parameters(index = "1", arity = "0..1", paramLabel = "ROLE", completionCandidates = RoleNames.class,
             description = "acceptor, proposer, learner, replica")
     private @Nullable String roleName;
@@ -136,8 +136,8 @@ public final class MembersCommand extends Subcommand {
     }
 
     private int leaderId() {
-        String text = roleName;
-        if (text == null || !text.matches("[0-9]{1,9}") || id != null || phase1 != null || phase2 != null) {
+        String text = id == null ? roleName : (roleName + " " + id).replaceFirst("(?i)^(proposer|replica) ", "");
+        if (text == null || !text.matches("[0-9]{1,9}") || phase1 != null || phase2 != null) {
             throw new CommandFailure(ExitStatus.USAGE, "lead takes only the id of a proposer or replica, as in lead 1");
         }
         return Ranges.within("ID", Integer.parseInt(text), 0, NodeType.IDS_MAX - 1);

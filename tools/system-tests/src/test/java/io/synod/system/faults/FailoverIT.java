@@ -108,6 +108,7 @@ class FailoverIT {
             String other = other(PROPOSERS, former);
             String id = other.substring("proposer-".length());
             write(cluster, feed);
+            cluster.synod().run("members", "lead", other).requireOk();
             cluster.synod().run("members", "lead", id).requireOk();
             assertThat(cluster.role(other, "proposer").path("state").asString("")).isEqualTo("LEADER");
             cluster.synod().run("restart", "proposer", id).requireOk();

@@ -274,6 +274,7 @@ class LauncherScriptTests {
                         + "optional:file:" + unpacked.resolve("conf/cluster.yml") + ",optional:file:"
                         + unpacked.resolve("conf/learner.yml") + ",optional:file:"
                         + unpacked.resolve("conf/learner-1.yml") + " --server.port=1\n");
+        assertThat(ok("'un packed/bin/synod' run learner 1 --server.port=1").out()).isEqualTo(own);
     }
 
     @Test
