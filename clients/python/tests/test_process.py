@@ -15,7 +15,7 @@ from hosts import MockHost, MockLog, eventually
 import synod
 
 PRELUDE = """
-import asyncio, atexit, concurrent.futures, multiprocessing, os, signal, sys, threading, time
+import asyncio, atexit, concurrent.futures, logging, multiprocessing, os, signal, sys, threading, time
 url = sys.argv[1]
 def fill(*_):
     for n in range(50):
@@ -33,6 +33,8 @@ async def main():
         await log.submit(n)
 """
 KILL = "os.kill(os.getpid(), signal.SIGTERM)"
+# httpx logs the request of each append that has a key.
+LOGGER = CONNECT + "logging.basicConfig(level=logging.INFO, filename='log'); lock = logging.root.handlers[0].lock\n"
 TERMINATED = {
     "plain": CONNECT + f"fill(); {KILL}; time.sleep(9)",
     "thread": CONNECT + f"threading.Thread(target=lambda: (fill(), {KILL})).start(); time.sleep(9)",
@@ -42,7 +44,20 @@ TERMINATED = {
     + f"        if n == 48: await log.flush()\n    {KILL}\nasyncio.run(main())",
     "asyncio in a thread": CONNECT
     + AIO
-    + f"    {KILL}; time.sleep(9)\nthreading.Thread(target=asyncio.run, args=[main()]).start(); time.sleep(9)",
+    + f"    {KILL}; await asyncio.sleep(9)\nthreading.Thread(target=asyncio.run, args=[main()]).start(); time.sleep(9)",
+    "asyncio that ends in a thread": CONNECT
+    + AIO
+    + f"    {KILL}; time.sleep(0.3)\nthreading.Thread(target=asyncio.run, args=[main()]).start(); time.sleep(9)",
+    "thread that logs": LOGGER
+    + "seen = threading.Event(); logging.getLogger('httpx').addFilter(lambda _: seen.set() or True)\n"
+    + "def work():\n with lock:\n"
+    + f"  log.submit(0, key='k'); seen.wait(); log.submit(*range(1, 50)); {KILL}; time.sleep(0.3)\n"
+    + "threading.Thread(target=work).start(); time.sleep(9)",
+    "handler that is put back last": CONNECT
+    + f"former = signal.signal(signal.SIGTERM, print); fill(); signal.signal(signal.SIGTERM, former); {KILL}",
+    "earlier handler that is put back": "former = signal.signal(signal.SIGTERM, print)\n"
+    + CONNECT
+    + f"fill(); signal.signal(signal.SIGTERM, former); {KILL}",
     "handler that was put back": CONNECT
     + f"signal.signal(signal.SIGTERM, signal.signal(signal.SIGTERM, print)); fill(); {KILL}",
     "gevent": GEVENT + CONNECT + f"fill(); {KILL}; time.sleep(9)",
@@ -50,7 +65,7 @@ TERMINATED = {
 PROGRAMS = {
     "earlier handler": "signal.signal(signal.SIGTERM, fill)\n" + CONNECT + KILL,
     "signal given back": CONNECT
-    + "fill(); log.close(); import _signal\n"
+    + "fill(); log.close(); import _signal; assert type(_signal.signal) is type(print)\n"
     + "assert (type(_signal.getsignal(signal.SIGTERM)), signal.set_wakeup_fd(-1)) == (int, -1)",
     "child terminated at once": f"os.register_at_fork(after_in_child=lambda: {KILL})\n"
     + FORK
@@ -115,6 +130,21 @@ def test_sigterm_in_an_outage_says_what_is_left(tmp_path: Path, url: str, hosts:
     status, said = run(tmp_path, url, "import synod; synod._exit._GRACE_SECONDS = 0.2\n" + TERMINATED["plain"])
     assert status == -signal.SIGTERM
     assert "50 appends are left without an outcome" in said
+
+
+def test_sigterm_in_a_logging_handler_says_what_is_left(tmp_path: Path, url: str) -> None:
+    program = LOGGER + f"synod._exit._GRACE_SECONDS = 0.2\nwith lock: log.submit(1, key='k'); {KILL}"
+    status, said = run(tmp_path, url, program)
+    assert status == -signal.SIGTERM
+    assert "1 appends are left without an outcome" in said
+
+
+def test_a_submit_during_sigterm_waits_for_its_outcome(tmp_path: Path, url: str) -> None:
+    program = f"""import socket; silent = socket.create_server(("127.0.0.1", 0))
+stuck = synod.connect("synod://127.0.0.1:%d" % silent.getsockname()[1]); stuck.submit(1)
+def work(): {KILL}; time.sleep(0.5); print(log.submit(1).done(), file=sys.stderr); {KILL}
+threading.Thread(target=work).start(); time.sleep(9)"""
+    assert run(tmp_path, url, CONNECT + program) == (-signal.SIGTERM, "True\n")
 
 
 @pytest.mark.parametrize("event", ["call", "return"])

@@ -70,13 +70,20 @@ TABLE = {
         }.items()
     },
     "a consumer while appends wait": ("", "stuck(); " + THREAD.format("")),
-    "another thread": ("", "stuck(); threading.Thread(target=step).start(); kill()"),
+    "a consumer in a thread that is no daemon": ("", "stuck(); " + THREAD.format("").replace("True", "False")),
+    "a consumer in the event loop of a thread": (
+        "",
+        AIO.format("stuck(); await aio.consumer('c').for_each(lambda _: later())").replace(
+            "asyncio.run(main())", "threading.Thread(target=asyncio.run, args=[main()]).start(); time.sleep(9)"
+        ),
+    ),
     "a task": ("", AIO.format("await aio_stuck(); kill()")),
     "a greenlet": ("import gevent.monkey; gevent.monkey.patch_all()", "stuck(); gevent.spawn(step); kill()"),
     "another signal": (
         "signal.signal(signal.SIGALRM, lambda *_: say('alarm'))",
         "stuck(); signal.setitimer(signal.ITIMER_REAL, 0.3); kill()",
     ),
+    "native code that returns": ("", "stuck(); later(); os.system('sleep 0.6'); say('returned')"),
     "native code": ("", "log.submit(1); later(); hashlib.pbkdf2_hmac('sha256', b'', b'', 200_000_000)"),
 }
 

@@ -11,6 +11,7 @@ from typing import Generic, TypeVar
 
 from ._append import Append, Encoded, Move, check_name, encode
 from ._claim import Claim, Terms, fault_of
+from ._clock import POLL_SECONDS
 from ._cluster import ClosedError, logger
 from ._consumer_calls import ConsumerCalls, State, Target
 from ._errors import (
@@ -23,6 +24,7 @@ from ._errors import (
     SynodError,
     UnknownOutcomeError,
 )
+from ._exit import holds_consumer
 from ._follow import Following
 from ._history import Entry
 from ._position import Position, instance_of, place_of
@@ -141,6 +143,10 @@ class Consuming(Generic[T]):
                 # A log that is closed has released its consumers.
                 with suppress(ClosedError):
                     await session.bridge.run(claim.release())
+        # The end of the process stops a consumer too, whose caller must not take that for the end of its job.
+        with suppress(ClosedError):
+            while holds_consumer() and not (self._is_closed or self._sessions.is_closed):
+                await session.bridge.run(asyncio.sleep(POLL_SECONDS))
 
     def _warn_of_loss(self, claim: Claim) -> None:
         seconds = claim.longest_handling_seconds

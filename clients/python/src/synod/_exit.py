@@ -2,6 +2,7 @@
 
 import asyncio
 import atexit
+import gc
 import multiprocessing
 import multiprocessing.util
 import os
@@ -13,7 +14,7 @@ from functools import cache
 from typing import Any
 
 from ._cluster import ClosedError
-from ._native import unpatched
+from ._native import has_greenlets, unpatched
 from ._session import Session
 from ._sigterm import SigtermGuard
 from ._thread import LoopThread
@@ -26,6 +27,7 @@ _REPORT_SECONDS = 1.0
 # the epoll instance that both processes share.
 _sessions: set[Session[Any]] = set()
 _exiting_process: int | None = None
+_terminated_process: int | None = None
 
 
 def watch(session: Session[Any]) -> None:
@@ -56,6 +58,11 @@ def release_signal() -> None:
 
 def is_ending() -> bool:
     return _exiting_process == os.getpid()
+
+
+def holds_consumer() -> bool:
+    """Returns whether the process ends without waiting for the caller's thread."""
+    return _terminated_process == os.getpid() or (is_ending() and threading.current_thread().daemon)
 
 
 def promise_flush() -> bool:
@@ -97,14 +104,20 @@ def _watch_worker(_process: object) -> None:
 
 
 def _terminate() -> None:
-    """Runs while the application is halted."""
+    """Runs while the main thread stands still. Other threads run on, and each `submit` now waits for its outcome."""
+    global _exiting_process, _terminated_process
+    _exiting_process = _terminated_process = os.getpid()
     busy = [session for session in _own_sessions() if session.writer.pending or session.claims]
     seconds = _GRACE_SECONDS
     if multiprocessing.current_process().daemon:
         # SIGTERM is the ordinary end of such a worker, as after `with Pool()`, and no SIGKILL follows.
         seconds += max((session.cluster.timeout for session in busy), default=0)
     _wait([_begin_wind_down(session) for session in busy], seconds)
-    _wait([_begin(session.writer.report_abandoned) for session in _own_sessions()], _REPORT_SECONDS)
+    if not _wait([_begin(session.writer.report_abandoned) for session in _own_sessions()], _REPORT_SECONDS):
+        # The signal may have interrupted the main thread in a logging handler, whose lock it then keeps.
+        count = sum(session.writer.pending for session in _own_sessions())
+        loss = f"{count} appends are left without an outcome" if count else "submitted appends may have failed"
+        _wait([_begin(lambda: os.write(2, f"synod: logging is blocked, and {loss}\n".encode()))], _REPORT_SECONDS)
 
 
 def _begin_wind_down(session: Session[Any]) -> Callable[[], bool]:
@@ -114,17 +127,21 @@ def _begin_wind_down(session: Session[Any]) -> Callable[[], bool]:
         session.writer.take_over()
         await session.wind_down(stops_consumers=True)
 
-    if not isinstance(session.bridge, LoopThread):
-        # The application's event loop would also run the application's tasks.
+    runs_on = session.caller is not threading.main_thread() and session.caller in threading.enumerate()
+    stands_still = not runs_on or has_greenlets() or session.bridge.loop.is_closed()
+    if stands_still and not isinstance(session.bridge, LoopThread):
+        # This loop will never run again. The collector would run the `finally` blocks of its abandoned tasks.
+        gc.disable()
         return _begin(lambda: asyncio.SelectorEventLoop().run_until_complete(take_over()))
     with suppress(RuntimeError):
         work = asyncio.run_coroutine_threadsafe(session.wind_down(stops_consumers=True), session.bridge.loop)
-        return lambda: work.done() or session not in _sessions
+        # A loop that shuts down cancels the work, and then closes the session.
+        return lambda: (work.done() and not work.cancelled()) or session not in _sessions
     return lambda: True
 
 
-def _begin(work: Callable[[], None]) -> Callable[[], bool]:
-    """Gives work a thread of its own, since it may need a lock that a halted thread holds. So may `Thread.start`."""
+def _begin(work: Callable[[], object]) -> Callable[[], bool]:
+    """Gives work a thread of its own, since it may need a lock that the main thread holds. So may `Thread.start`."""
     is_over = False
 
     def run() -> None:
@@ -141,10 +158,11 @@ def _begin(work: Callable[[], None]) -> Callable[[], bool]:
     return lambda: True
 
 
-def _wait(works: list[Callable[[], bool]], seconds: float) -> None:
+def _wait(works: list[Callable[[], bool]], seconds: float) -> bool:
     deadline = time.monotonic() + seconds
     while not all(is_over() for is_over in works) and time.monotonic() < deadline:
         unpatched("time", "sleep")(0.002)
+    return all(is_over() for is_over in works)
 
 
 _sigterm = SigtermGuard(_terminate)

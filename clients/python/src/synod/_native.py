@@ -30,10 +30,6 @@ def unpatched(module: str, name: str) -> Any:
     return gevent.monkey.get_original(module, name) if gevent else getattr(sys.modules[module], name)
 
 
-class OwnThread(threading.Thread):
-    """A thread of the client, which goes on when SIGTERM halts the application."""
-
-
 def start_thread(serve: Callable[[], None]) -> threading.Thread | None:
     """Starts a daemon thread of the operating system. Under gevent there is no object for it.
 
@@ -41,7 +37,7 @@ def start_thread(serve: Callable[[], None]) -> threading.Thread | None:
     """
     gevent = _gevent()
     if gevent is None:
-        thread = OwnThread(target=serve, name="synod", daemon=True)
+        thread = threading.Thread(target=serve, name="synod", daemon=True)
         thread.start()
         return thread
 
@@ -104,7 +100,7 @@ async def in_thread(name: str, work: Callable[[], R]) -> R:
             answer.set_exception(error)
 
     try:
-        OwnThread(target=call, name=name, daemon=True).start()
+        threading.Thread(target=call, name=name, daemon=True).start()
     except RuntimeError:
         # Python starts no thread while it exits, which is when a log that was left open writes its last appends.
         call()

@@ -1,8 +1,6 @@
 """The plain API, whose calls block."""
 
 import inspect
-import threading
-import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from copy import deepcopy
@@ -10,7 +8,6 @@ from types import EllipsisType, TracebackType
 from typing import Any, Generic, Self, TypeVar, cast, overload
 
 from ._append import Append, Conditions, Names, Value, encode, names_of
-from ._clock import POLL_SECONDS
 from ._cluster import ClosedError
 from ._codec import JSON, Codec
 from ._command import Command, Decision
@@ -18,7 +15,7 @@ from ._consume import Consuming
 from ._consumer_calls import Target
 from ._erasure import Erasure, await_erasure, erase, erasure
 from ._errors import InvalidRequestError
-from ._exit import is_ending, promise_flush, release_signal
+from ._exit import promise_flush, release_signal
 from ._fold import Fold
 from ._follow import Following
 from ._history import Entry, History, StreamPage
@@ -177,7 +174,7 @@ class Log(Generic[T]):
         `hung_after` seconds is reported as hung.
         """
         consuming = Consuming(self._sessions, name, selection(names_of(streams)), lease, hung_after)
-        return Consumer(self._sessions, consuming)
+        return Consumer(consuming)
 
     def close(self) -> None:
         """Does what `flush` does, and then ends the connections, the followers and the consumers.
@@ -328,9 +325,7 @@ class Consumer(Generic[T]):
     overtaken it. If your function raises, the position is stored, so that the next run begins with the same value.
     """
 
-    def __init__(self, sessions: Sessions[T], consuming: Consuming[T]) -> None:
-        self._sessions = sessions
-        self._is_closed = False
+    def __init__(self, consuming: Consuming[T]) -> None:
         self._consuming = consuming
 
     @property
@@ -359,7 +354,6 @@ class Consumer(Generic[T]):
     def for_each(self, handle: Callable[[Entry[T]], object]) -> None:
         """Calls `handle` for each value, until `close`. After a crash, the values of the last second come again."""
         finish(self._consuming.for_each(handle))
-        self._await_close()
 
     def process(self, step: Callable[[Entry[T]], Append[T] | None]) -> None:
         """Like `for_each`, but writes what `step` returns exactly once, in one append with the consumer's move.
@@ -367,14 +361,7 @@ class Consumer(Generic[T]):
         If a condition of that append fails, `step` is called again with the same value.
         """
         finish(self._consuming.process(step))
-        self._await_close()
-
-    def _await_close(self) -> None:
-        """The exit of Python stops the consumer of a daemon thread, which must not take that for the end of its job."""
-        while is_ending() and threading.current_thread().daemon and not (self._is_closed or self._sessions.is_closed):
-            time.sleep(POLL_SECONDS)
 
     def close(self) -> None:
         """Makes the run store its position, release and return, after the present value. Any thread may call this."""
-        self._is_closed = True
         self._consuming.close()

@@ -7,6 +7,7 @@ blocks on an event loop in another thread, so there these coroutines finish with
 
 import asyncio
 import os
+import threading
 from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import AsyncExitStack, suppress
 from typing import Any, Generic, Protocol, TypeVar
@@ -61,6 +62,8 @@ class Session(Generic[T]):
         self.bridge = bridge
         self.strays = StrayUpdateWarning()
         self.process = os.getpid()
+        self.caller = threading.current_thread()
+        """The thread of the last call. Under asyncio, that thread runs the event loop."""
         self.writer = Writer(cluster, bridge.loop)
         self.queues: Queues = {}
         self.erasures = ErasureWatch(cluster)

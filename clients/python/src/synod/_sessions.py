@@ -3,6 +3,7 @@
 import asyncio
 import math
 import os
+import threading
 import weakref
 from collections.abc import Callable
 from typing import Any, Generic, TypeAlias, TypeVar
@@ -47,6 +48,7 @@ class Sessions(Generic[T]):
         """Returns the caller's session, and opens it at the first call."""
         place = os.getpid(), self._callers_loop()
         if session := self._sessions.get(place):
+            session.caller = threading.current_thread()
             return session
         if self.is_closed:
             raise ClosedError

@@ -1,4 +1,4 @@
-"""Winds the logs down at a SIGTERM that would kill the process. The application sees nothing of it."""
+"""Winds the logs down at a SIGTERM that would kill the process."""
 
 import importlib
 import os
@@ -8,20 +8,21 @@ import threading
 import time
 from collections.abc import Callable
 from contextlib import suppress
+from typing import Any
 
 from ._clock import POLL_SECONDS
-from ._halt import halt_application
-from ._native import OwnThread, has_greenlets, unpatched
+from ._native import has_greenlets, unpatched
 
 try:
     from ctypes import pythonapi
 except ImportError:
-    _CAN_HALT = False
+    _CAN_GUARD = False
 else:
-    _CAN_HALT = os.name == "posix"
+    _CAN_GUARD = os.name == "posix"
 
-_raw_signal = importlib.import_module("_signal")
+_raw_signal: Any = importlib.import_module("_signal")
 """The module behind `signal`, which does not convert handlers to and from numbers."""
+_set_handler = _raw_signal.signal
 
 
 class _Handler(int):
@@ -47,9 +48,9 @@ def _would_kill() -> bool:
 
 
 class SigtermGuard:
-    """Only the main thread can set handlers, so `install` and `remove` do nothing in other threads.
+    """Only the main thread can set handlers, so `install` and `remove` change none in other threads.
 
-    `wind_down` runs while the application is halted. The process ends when it returns.
+    `wind_down` runs while the main thread stands still. The process ends when it returns.
     """
 
     def __init__(self, wind_down: Callable[[], None]) -> None:
@@ -61,17 +62,28 @@ class SigtermGuard:
             os.register_at_fork(before=self._block, after_in_parent=self._unblock, after_in_child=self._leave_child)
 
     def install(self) -> None:
-        if _CAN_HALT and _raw_signal.getsignal(signal.SIGTERM) is _raw_signal.SIG_DFL and _would_kill():
+        if _CAN_GUARD and _raw_signal.signal is _set_handler:
+            _raw_signal.signal = self._set_and_install
+        if _CAN_GUARD and _raw_signal.getsignal(signal.SIGTERM) is _raw_signal.SIG_DFL and _would_kill():
             handler = _Handler()
             handler.end = self._end
             with suppress(ValueError):
-                _raw_signal.signal(signal.SIGTERM, handler)
+                _set_handler(signal.SIGTERM, handler)
                 self._start_stand_in()
 
+    def _set_and_install(self, number: int, handler: object) -> object:
+        """Whoever puts our handler back sets `SIG_DFL`, and may raise the signal at once, as uvicorn does."""
+        former = _set_handler(number, handler)
+        if number == signal.SIGTERM:
+            self.install()
+        return former
+
     def remove(self) -> None:
+        if _raw_signal.signal == self._set_and_install:
+            _raw_signal.signal = _set_handler
         with suppress(ValueError):
             if _own_handler() is not None:
-                signal.signal(signal.SIGTERM, signal.SIG_DFL)
+                _set_handler(signal.SIGTERM, _raw_signal.SIG_DFL)
             if sockets := self._sockets:
                 if (present := signal.set_wakeup_fd(-1)) != sockets[1].fileno():
                     signal.set_wakeup_fd(present)
@@ -81,10 +93,14 @@ class SigtermGuard:
     def _end(self) -> None:
         # Unlike `signal.signal`, this works in any thread. A second signal now ends the process at once.
         pythonapi.PyOS_setsig(signal.SIGTERM, None)
-        # The handler and its stand-in may both get here. The first halts the main thread.
-        if self._ending.acquire(blocking=False):
+        # The handler of another signal could raise, and so cut the wait short.
+        with suppress(ValueError):
+            for number in signal.valid_signals():
+                if callable(signal.getsignal(number)):
+                    _set_handler(number, lambda *_: None)
+        # The handler and its stand-in may both get here. The second waits, so the main thread never goes on.
+        with self._ending:
             try:
-                halt_application()
                 self._wind_down()
             finally:
                 os.kill(os.getpid(), signal.SIGTERM)
@@ -99,7 +115,7 @@ class SigtermGuard:
             signal.set_wakeup_fd(former)
         # Python starts no thread while it exits.
         with suppress(RuntimeError):
-            OwnThread(target=self._stand_in, args=[signals], name="synod-sigterm", daemon=True).start()
+            threading.Thread(target=self._stand_in, args=[signals], name="synod-sigterm", daemon=True).start()
 
     def _stand_in(self, signals: socket.socket) -> None:
         """Python runs no handler while the main thread is in native code, and the process must end all the same."""
@@ -127,6 +143,7 @@ class SigtermGuard:
             signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGTERM])
 
     def _leave_child(self) -> None:
+        self._ending = unpatched("_thread", "allocate_lock")()
         if self._sockets:
             self._sockets[0].close()
         self.remove()
