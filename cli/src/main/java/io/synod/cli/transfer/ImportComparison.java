@@ -23,6 +23,11 @@ final class ImportComparison {
     private static final int STREAMS_NAMED_MAX = 20;
     private static final String ERASE_AGAIN = ". If the input still has the erased data, erase it again;"
             + " 'synod erasures' lists all erasures";
+    /** The documented queries for other event stores write the second of these headers. */
+    private static final List<String> ID_HEADERS = List.of("id", "event-id");
+    private static final String PASSED_WITHOUT_ID = "synod: values without a header \"id\" are passed over, because"
+            + " the log has equal ones of the same time. If they are other events, import only their lines again with"
+            + " --name NAME, which adds all values of its input";
 
     private final HeldValues held;
     private final int recorded;
@@ -64,6 +69,9 @@ final class ImportComparison {
             } else if (finding == Finding.HELD && !isSeparate && isIdentified(value.labels())) {
                 passedOver++;
                 isReordered |= added > 0;
+                if (ID_HEADERS.stream().noneMatch(value.labels().headers()::containsKey)) {
+                    warnings.accept(PASSED_WITHOUT_ID);
+                }
             } else {
                 countAdded(finding, value.labels());
                 rest.add(value);

@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks what an import says and leaves behind when it does not end well. */
@@ -96,6 +97,20 @@ class ImportRunTests {
         log.faultPeriod = 1;
         failure(ExitStatus.REFUSED, () -> run("delta", rows(5, 6, 7, 3)));
         assertThat(err.toString()).containsOnlyOnce("an erasure, such as b-3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop, true", "id, false", "event-id, false"})
+    void passingOverAnEventWithoutAnIdWarns(String header, boolean warns) throws Exception {
+        String sale = ("{'time':'2026-12-24T08:05:00Z','headers':{'" + header + "':7},'value':'coffee'}\n")
+                .replace('\'', '"');
+        run("till-1", rows(1) + sale);
+        run("till-2", rows(2) + sale);
+        assertThat(values()).hasSize(3);
+        assertThat(err.toString().lines().filter(line -> line.contains("--name"))).hasSize(warns ? 1 : 0);
+        isSeparate = true;
+        run("missing", sale);
+        assertThat(values()).hasSize(4);
     }
 
     @Test
