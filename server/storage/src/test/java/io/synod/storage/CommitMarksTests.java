@@ -49,7 +49,7 @@ class CommitMarksTests {
 
     /** An engine's log has blocks, and cuts a record that does not fit into one in two, with a header between them. */
     @Test
-    void aMarkThatIsCutInTwoIsNone() throws IOException {
+    void aMarkThatIsCutInTwoWithinABlockIsNone() throws IOException {
         byte[] mark = TAG.mark(300);
         for (int cut = 1; cut < CommitTag.BYTES; cut++) {
             for (int header = 7; header <= 11; header++) {
