@@ -67,8 +67,8 @@ public final class LogStream<T> {
     }
 
     /** Reads the streams, and keeps no value. The starter calls this by reflection, since it is no public API. */
-    boolean hasErased() {
-        return read(null, false, null, new Entries(new TimeGate(Long.MAX_VALUE), false)).hasOmittedErased();
+    boolean hasErased(@Nullable Position from) {
+        return read(from, false, null, new Entries(new TimeGate(Long.MAX_VALUE), false)).hasOmittedErased();
     }
 
     private History<T> history(@Nullable Position from) {

@@ -41,7 +41,7 @@ public final class JacksonCodec<T> implements Codec<T> {
      * Returns the codec of several types of events. An event is a JSON object whose property {@code type} has the
      * simple name of its class: <code>{"type":"Booked","seat":7}</code>. A name selects only among the declared types,
      * and never loads a class. The codec throws an {@link IllegalArgumentException} for any other name or type.
-     * It warns of an event that it cannot read back, and reports stored fields that a class no longer reads.
+     * It reads each event back before it is written, and reports stored fields that a class no longer reads.
      *
      * <p>No annotation is needed. {@code @JsonTypeName} gives a type another name, {@code @JsonSubTypes} gives it
      * several, and {@code @JsonTypeInfo} chooses another property, or a type for unknown names.

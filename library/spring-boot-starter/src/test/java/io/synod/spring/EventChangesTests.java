@@ -194,11 +194,13 @@ class EventChangesTests {
     }
 
     @Test
-    void anEventThatLosesTheTypeOfAFieldIsWrittenWithAWarning(CapturedOutput output) {
+    void anEventThatLosesTheTypeOfAFieldIsWrittenOnlyByAProgramThatDoesNotRead(CapturedOutput output) {
         codec.encode(new Paid(null));
         assertThat(codec.encode(new Paid(new Card("1")))).asString(UTF_8).contains("\"number\":\"1\"");
         assertThat(output).contains("$Paid is written that", "$Method", "@JsonTypeInfo");
         assertThat(codec.decode(codec.encode(new Sent(new Post())))).isEqualTo(new Sent(new Post()));
+        assertThatThrownBy(() -> codec.encode(new Paid(new Card("1")))).isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("not written", "$Method", "@JsonTypeInfo");
     }
 
     @Test

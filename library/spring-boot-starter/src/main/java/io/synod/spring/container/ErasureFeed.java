@@ -20,7 +20,7 @@ public final class ErasureFeed {
     public record Erased(long instance, String stream, Position before) {}
 
     private static final Method LIST = internal(Log.class, "erasuresAfter", long.class, List.class);
-    private static final Method HAS_ERASED = internal(LogStream.class, "hasErased");
+    private static final Method HAS_ERASED = internal(LogStream.class, "hasErased", Position.class);
 
     private final Projection projection;
     private final Deque<Erased> waiting = new ArrayDeque<>();
@@ -43,9 +43,9 @@ public final class ErasureFeed {
         return method;
     }
 
-    /** Reads all of the listener's streams, and returns whether any erasure has taken a value from them. */
-    public boolean hasHitOwnStreams() {
-        return Objects.equals(true, ReflectionUtils.invokeMethod(HAS_ERASED, projection.hook().stream()));
+    /** Reads the listener's streams from a position or their start, and returns whether a value there is erased. */
+    public boolean hasHitOwnStreams(@Nullable Position from) {
+        return Objects.equals(true, ReflectionUtils.invokeMethod(HAS_ERASED, projection.hook().stream(), from));
     }
 
     /** Returns the erasures of the next instance that has any, if that is no later than a delivered instance. */

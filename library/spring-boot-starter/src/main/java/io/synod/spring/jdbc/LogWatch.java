@@ -1,5 +1,6 @@
 package io.synod.spring.jdbc;
 
+import io.synod.LogGoneException;
 import io.synod.Position;
 import io.synod.spring.container.ErasureFeed;
 import io.synod.spring.container.Positions;
@@ -89,9 +90,19 @@ final class LogWatch implements Runnable {
         }
         long begun = System.nanoTime();
         if (isSearchDue && begun - nextSearchNanos >= 0) {
-            missed = erasures.hasHitOwnStreams() ? "from its streams through another stream" : null;
+            missed = hasLostValueSince(from) ? "from its streams through another stream" : null;
             isSearchDue = false;
             nextSearchNanos = System.nanoTime() + (System.nanoTime() - begun) * REST_PER_SEARCH;
+        }
+    }
+
+    /** An erased value does not name its erasure, so it counts only if no earlier erasure can have taken it. */
+    private boolean hasLostValueSince(@Nullable Position clean) {
+        ErasureFeed all = new ErasureFeed(projection, null);
+        try {
+            return all.hasHitOwnStreams(clean == null || all.peek(clean.instance() - 1).isEmpty() ? null : clean);
+        } catch (LogGoneException e) {
+            return all.hasHitOwnStreams(null);
         }
     }
 

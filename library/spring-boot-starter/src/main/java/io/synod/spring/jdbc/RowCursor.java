@@ -185,7 +185,7 @@ final class RowCursor implements Cursor {
                 if (entry == null || !Positions.isBefore(entry.position(), end)) {
                     break;
                 }
-                if (!entry.isErased() && !claim.isPassed(entry.position()) && !canDecode(entry.value())) {
+                if (!entry.isErased() && !canDecode(entry.value())) {
                     return entry.position();
                 }
             }

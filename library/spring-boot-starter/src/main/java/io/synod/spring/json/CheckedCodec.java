@@ -7,10 +7,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
 /**
  * The codec of one type, which notices where the type and the JSON do not fit each other. For a plain value it only
- * warns. For an event it also refuses to read what is certainly wrong, and fills in added primitives. Thread-safe.
+ * warns. For an event it also refuses what is certainly wrong, and fills in added primitives. Thread-safe.
  */
 public final class CheckedCodec<T> implements Codec<T> {
 
@@ -41,15 +44,19 @@ public final class CheckedCodec<T> implements Codec<T> {
 
     @Override
     public byte[] encode(T value) {
+        return encode(value, false);
+    }
+
+    /** @param hasReader whether this program also reads with the codec, and so would be stuck at an unreadable value */
+    byte[] encode(T value, boolean hasReader) {
         byte[] json = exact.write(value);
         if (isEvent && !isWriteOnly || written.isDue(json)) {
-            readBack(json);
+            readBack(json, hasReader);
         }
         return json;
     }
 
-    /** The program may write only for other readers, so a value that does not come back is written all the same. */
-    private void readBack(byte[] json) {
+    private void readBack(byte[] json, boolean hasReader) {
         try {
             T value = decode(json);
             FieldChanges changes = written.isDue(json) ? exact.compare(json, value) : null;
@@ -58,12 +65,24 @@ public final class CheckedCodec<T> implements Codec<T> {
                         + " Give each a setter, or a parameter in the constructor");
             }
         } catch (RuntimeException e) {
-            isWriteOnly = true;
+            isWriteOnly = isWriteOnly || mayServeOtherReaders(e.getCause());
+            if (hasReader && !isWriteOnly) {
+                throw new IllegalArgumentException("the event is not written, because its codec could not read it (a"
+                        + " field of an abstract type needs @JsonTypeInfo): " + e.getMessage(), e);
+            }
             warnings.tell("unreadable", () -> "a " + type.toCanonical() + " is written that its own codec cannot read,"
                     + " so a read or an update of its stream with this codec will fail (a field of an abstract type"
                     + " needs @JsonTypeInfo): " + e.getMessage());
         }
         written.add(json);
+    }
+
+    /** The JSON is whole if the class only lacks a constructor or a setter. */
+    private static boolean mayServeOtherReaders(@Nullable Throwable failure) {
+        return failure instanceof UnrecognizedPropertyException || failure instanceof InvalidDefinitionException bad
+                && (bad.getType() == null || !bad.getType().isAbstract())
+                || failure instanceof MismatchedInputException mismatch
+                        && mismatch.getOriginalMessage().contains("property-based Creator");
     }
 
     @Override

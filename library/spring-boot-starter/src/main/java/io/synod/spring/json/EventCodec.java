@@ -27,6 +27,7 @@ public final class EventCodec<T> implements Codec<T> {
     private final ObjectReader trees;
     private final Map<String, UnaryOperator<ObjectNode>> upcasters;
     private final Map<Class<?>, CheckedCodec<T>> codecs = new HashMap<>();
+    private volatile boolean hasReader;
 
     public EventCodec(ObjectMapper given, Class<T> base, List<Class<?>> further,
             Map<String, UnaryOperator<ObjectNode>> upcasters) {
@@ -51,12 +52,12 @@ public final class EventCodec<T> implements Codec<T> {
 
     @Override
     public byte[] encode(T event) {
-        Codec<T> codec = codecs.get(event.getClass());
+        CheckedCodec<T> codec = codecs.get(event.getClass());
         if (codec == null) {
             throw new IllegalArgumentException(event.getClass().getName() + " is no declared event of "
                     + base.getName() + ", so nobody could read it; the events are " + types.byName().keySet());
         }
-        byte[] json = codec.encode(event);
+        byte[] json = codec.encode(event, hasReader);
         String name = nameIn(json);
         // The log keeps a value for ever, so one whose name does not lead back to its type must not enter it.
         if (typeOf(name) != event.getClass()) {
@@ -70,8 +71,16 @@ public final class EventCodec<T> implements Codec<T> {
         return json;
     }
 
+    /** Records that this program reads with the codec, so that no unreadable event is written from now on. */
+    public void onReader() {
+        if (!hasReader) {
+            hasReader = true;
+        }
+    }
+
     @Override
     public T decode(byte[] bytes) {
+        onReader();
         byte[] json = bytes;
         String name = nameIn(json);
         String former = null;

@@ -118,6 +118,7 @@ final class ListenerCodecs {
         static Function<byte[], @Nullable Object> decoder(ConfigurableListableBeanFactory beans, Codec<?> codec,
                 List<ListenerMethod> methods, Projection projection) {
             if (codec instanceof EventCodec<?> events) {
+                events.onReader();
                 projection.warnings().include(events::misreadings);
             }
             if (codec instanceof JacksonCodec<?> && methods.size() == 1) {

@@ -63,10 +63,13 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
         Dispatcher dispatcher = new Dispatcher(methods, decoder, store::onUnknownEvent);
         HandlerObservations observations = new HandlerObservations(
                 beans.getBeanProvider(ObservationRegistry.class).getIfUnique(() -> ObservationRegistry.NOOP));
+        int parkAfter = number("parkAfter", SynodListener::parkAfter, 0, 0);
+        // No value stops the rebuild of a listener that parks.
+        Function<byte[], ?> check = parkAfter > 0 ? value -> value : decoder;
         Endpoint endpoint = new Endpoint(consumer, "the listener '" + consumer + "'", stream, consumers,
-                claim -> cursor(store, withEpoch(claim), decoder),
+                claim -> cursor(store, withEpoch(claim), check),
                 (values, epoch) -> observations.observe(consumer, values, () -> dispatcher.handle(values, epoch)),
-                batchSize(), number("parkAfter", SynodListener::parkAfter, 0, 0), hungAfter, store);
+                batchSize(), parkAfter, hungAfter, store);
         return new Listener(consumer, new ListenerContainer(endpoint, false), unclaimed,
                 new ProgressWaits(consumer, stream, store), store, isTransactional(store), isAutoStartup(),
                 takeover(store));

@@ -83,7 +83,10 @@ class ListenerErasureTests extends Shops {
 
     @Test
     void anErasureOfAnotherStreamWarnsOnlyIfItHasTakenAValueOfTheListener() {
+        append("erased before the listener began");
+        var _ = log.erase("s");
         SynodListeners listeners = start(manager, new Orders());
+        reach(listeners, append("first"));
         appendTo("bob", "b");
         reach(listeners, log.append(Append.of("a").to("s", "ann")).join());
         var _ = log.erase("bob");
