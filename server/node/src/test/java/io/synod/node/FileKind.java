@@ -1,7 +1,6 @@
 package io.synod.node;
 
 import io.synod.node.learner.index.KeyIndex;
-import io.synod.node.learner.index.StreamExcerpts;
 import io.synod.node.learner.index.StreamIndex;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -70,10 +69,8 @@ public enum FileKind {
 
     /** Returns the kind of a file below a data directory, and fails the test if the file has none. */
     public static FileKind of(Path directory, Path file) {
-        // The excerpts of streams have the engine of the index.
         String name = COPY.matcher(directory.relativize(file).toString()
-                .replace(KeyIndex.DIRECTORY, StreamIndex.DIRECTORY)
-                .replace(StreamExcerpts.DIRECTORY, StreamIndex.DIRECTORY)).replaceFirst("");
+                .replace(KeyIndex.DIRECTORY, StreamIndex.DIRECTORY)).replaceFirst("");
         return Arrays.stream(values()).filter(kind -> kind.path.matcher(name).matches()).findFirst()
                 .orElseThrow(() -> new AssertionError(file + " is of no known kind: add a kind, and flip its bits"));
     }

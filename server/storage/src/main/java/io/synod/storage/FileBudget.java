@@ -34,11 +34,6 @@ public record FileBudget(long limit) {
         return (int) Math.min(CONNECTIONS_MAX, Math.max(limit / 2, limit - RESERVE));
     }
 
-    /** Returns how many files of the excerpts of streams stay open. They count among the files of the index. */
-    public int excerptFiles() {
-        return sortedFiles() / 8;
-    }
-
     /** Returns how many files a learner's store keeps open. The acceptor, the index and the JVM get as many. */
     int sortedFiles() {
         return (int) Math.min(SORTED_FILES_MAX, (limit - connections()) / 2);

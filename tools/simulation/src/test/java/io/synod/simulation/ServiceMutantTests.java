@@ -25,7 +25,6 @@ class ServiceMutantTests {
     private static final int SEEDS_MAX = 300;
     private static final String LOG = DeliveredLog.class.getName();
     private static final String RECENT = "io.synod.node.learner.index.RecentStreams";
-    private static final String EXCERPTS = "io.synod.node.learner.index.ExcerptTable";
     private static final String ERASER = "io.synod.node.learner.Eraser";
 
     static Stream<Arguments> mutants() {
@@ -43,9 +42,6 @@ class ServiceMutantTests {
                         "model: "),
                 Arguments.of("skips cached values", "io.synod.node.learner.log.StreamCache", "RecordedValues.replay",
                         Mix.STREAMS, "model: "),
-                Arguments.of("copies no excerpts", EXCERPTS, "ExcerptTable.put", Mix.STREAMS, "model: "),
-                Arguments.of("leaves excerpts", ERASER, "StreamExcerpts.erase", Mix.ERASURES, "E[238]: "),
-                Arguments.of("purges no excerpts", EXCERPTS, "IndexEngine.purge", Mix.ERASURES, "E[38]: .* excerpt"),
                 Arguments.of("has no mask", LOG, "Erasures.mask", Mix.ERASURES, "E2: "),
                 Arguments.of("loses its notes in a crash", LOG, "LearnerStore.beginErasure", Mix.ERASURES, "E[238]: "),
                 Arguments.of("leaves its memory", LOG, "RecordWindow.replace", Mix.ERASURES, "E[238]: "),

@@ -9,7 +9,6 @@ import io.synod.logging.ProgressLog;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.StreamCopies;
-import io.synod.node.learner.index.StreamExcerpts;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.UnfinishedErasures;
@@ -57,7 +56,6 @@ final class Eraser implements AutoCloseable {
     private final LearnerStore store;
     private final Checkpoints checkpoints;
     private final StreamIndex index;
-    private final StreamExcerpts excerpts;
     private final Backups backups;
     private final KeptErasures record;
     private final Scheduler scheduler;
@@ -78,9 +76,7 @@ final class Eraser implements AutoCloseable {
     private boolean isFailureTold;
 
     /** The loop must not run yet. */
-    Eraser(LearnerRepairs repairs, LearnerStore store, Checkpoints checkpoints, Backups backups,
-            StreamExcerpts excerpts) {
-        this.excerpts = excerpts;
+    Eraser(LearnerRepairs repairs, LearnerStore store, Checkpoints checkpoints, Backups backups) {
         this.repairs = repairs;
         this.walk = repairs.walk();
         this.scheduler = walk.scheduler();
@@ -181,7 +177,6 @@ final class Eraser implements AutoCloseable {
         rewriteSnapshots(pass, last);
         checkpoints.eraseBuffered();
         // The purge drops the notes by which a restart finds the unfinished erasures, so it comes last.
-        excerpts.erase(erasures, last);
         store.purge(last);
         record.save();
         long finished = unfinished.lastUpTo(last);

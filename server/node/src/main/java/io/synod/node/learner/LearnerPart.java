@@ -30,12 +30,9 @@ import io.synod.node.learner.call.RetentionCalls;
 import io.synod.node.learner.call.Trims;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
-import io.synod.node.learner.index.ExcerptRoom;
 import io.synod.node.learner.index.KeyIndex;
-import io.synod.node.learner.index.StreamExcerpts;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.log.Excerpts;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.DurablePeers;
 import io.synod.node.learner.peer.HeldLog;
@@ -107,7 +104,6 @@ public final class LearnerPart implements RolePart {
     private final ReadIndexes readIndexes;
     private final Relays relays;
     private final StreamIndex index;
-    private final StreamExcerpts excerpts;
     private final KeyLookup keys;
     private final Consumers consumers;
     private final ConsumerCalls consumerCalls;
@@ -169,7 +165,6 @@ public final class LearnerPart implements RolePart {
         this.erasureRecord = new KeptErasures(configuration.isDurable() ? configuration.directory() : null,
                 log.logId(), configuration.continuation(), store.stored(), role.logState().lastErasure());
         log.erasures().recover(role.logState().lastErasure());
-        this.excerpts = openExcerpts(configuration, platform);
         this.keys = openKeys(configuration, platform);
         this.repairs = openRepairs(host, peers);
         // The objects are asked last, because checkpoints may come while the origins are stored.
@@ -211,7 +206,7 @@ public final class LearnerPart implements RolePart {
                 configuration.directory(), log, store, checkpoints,
                 repairs.inspection(learner.storage(), checkpoints, fetcher), scheduler);
         this.inherited = new InheritedErasures(erasureRecord, log.erasures(), erasures, scheduler);
-        this.eraser = new Eraser(repairs, store, checkpoints, backups, excerpts);
+        this.eraser = new Eraser(repairs, store, checkpoints, backups);
         this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);
         this.states = new LogStates(role, loop, log, store, checkpoints);
         this.peerServer = new PeerServer(log, store, checkpoints, peers.seals(), peers.membership(),
@@ -253,14 +248,6 @@ public final class LearnerPart implements RolePart {
         return new LearnerRepairs(repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
                 store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
                 scheduler()));
-    }
-
-    /** A learner in memory never starts its excerpts. */
-    private StreamExcerpts openExcerpts(LearnerServiceSettings configuration, LearnerPlatform platform) {
-        StreamExcerpts opened = new StreamExcerpts(log, index, configuration.directory(), platform.indexEngine(),
-                new ExcerptRoom(store()::freeBytes, configuration.freeBytesMin(), scheduler()), scheduler());
-        log.excerptBy(configuration.isDurable() ? opened : Excerpts.NONE);
-        return opened;
     }
 
     private KeyLookup openKeys(LearnerServiceSettings configuration, LearnerPlatform platform) {
@@ -428,10 +415,6 @@ public final class LearnerPart implements RolePart {
         return index;
     }
 
-    public StreamExcerpts excerpts() {
-        return excerpts;
-    }
-
     public KeyLookup keys() {
         return keys;
     }
@@ -527,9 +510,6 @@ public final class LearnerPart implements RolePart {
     public void start() {
         diskWatch.start();
         index.resume();
-        if (learner.storage().configuration().isDurable()) {
-            excerpts.resume();
-        }
         origins.start(() -> repairer.hurry(Subject.ORIGINS));
         eraser.start();
         erasureRecord.whenGap(() -> repairer.hurry(Subject.ERASURES));
@@ -560,7 +540,6 @@ public final class LearnerPart implements RolePart {
         objects.close();
         origins.close();
         keys.close();
-        excerpts.close();
         index.close();
         diskWatch.close();
         log.close();

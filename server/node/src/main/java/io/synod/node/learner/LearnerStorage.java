@@ -2,7 +2,6 @@ package io.synod.node.learner;
 
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.setup.LearnerRecovery;
-import io.synod.node.learner.index.ExcerptRoom;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.LearnerStore;
@@ -12,8 +11,10 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.retention.Retention;
 import io.synod.storage.CommitTimes;
+import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreUnusableException;
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +49,12 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
                         platform.random()),
                 cutLimits::get, commitTimes, configuration.continuation(), platform.logEngine(), platform.scheduler());
         closeLater.accept(store::close);
-        ExcerptRoom.giveWayAtStart(configuration.directory(), store::freeBytes, configuration.freeBytesMin());
+        try {
+            // Version 0.6.0 has left a second copy of small values here, and the recovery may need that room.
+            StoreFiles.deleteTree(configuration.directory().resolve("backup/stream-excerpts"));
+        } catch (IOException e) {
+            throw new StoreUnusableException("the excerpts of version 0.6.0 cannot be deleted: " + e, e);
+        }
         LearnerRecovery recovery = store.recover();
         RetentionFiles files = RetentionFiles.open(configuration.directory(),
                 RetentionLimits.of(configuration.retention().configured()), store.stored() == 0);

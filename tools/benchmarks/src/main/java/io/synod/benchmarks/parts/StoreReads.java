@@ -5,9 +5,7 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.Checkpoints;
-import io.synod.node.learner.index.ExcerptRoom;
 import io.synod.node.learner.index.IndexEngine;
-import io.synod.node.learner.index.StreamExcerpts;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.DurableLearnerStore;
@@ -53,7 +51,6 @@ public final class StoreReads implements StoreReports, AutoCloseable {
     private final DurableLearnerStore store;
     private final DeliveredLog log;
     private final StreamIndex index;
-    private final StreamExcerpts excerpts;
     private final SplittableRandom random = new SplittableRandom(1);
     private long found;
 
@@ -67,8 +64,6 @@ public final class StoreReads implements StoreReports, AutoCloseable {
         index = new StreamIndex(log, directory.resolve(StreamIndex.DIRECTORY), IndexEngine.Opener.ROCKS,
                 Scheduler.SYSTEM);
         log.selectBy(index::select);
-        excerpts = new StreamExcerpts(log, index, directory, IndexEngine.Opener.ROCKS,
-                new ExcerptRoom(() -> Long.MAX_VALUE, 0, Scheduler.SYSTEM), Scheduler.SYSTEM);
     }
 
     /** Takes a directory, the number of streams, the events in a batch, and the bytes of an event. */
@@ -87,8 +82,6 @@ public final class StoreReads implements StoreReports, AutoCloseable {
             reads.awaitIndex();
             reads.measure(streams);
         }
-        print("bytes of the excerpts for an event",
-                (double) StoreFiles.bytesBelow(directory.resolve(StreamExcerpts.DIRECTORY)) / streams / EVENTS);
         print("bytes of the index for an event",
                 (double) StoreFiles.bytesBelow(directory.resolve(StreamIndex.DIRECTORY)) / streams / EVENTS);
     }
@@ -142,14 +135,6 @@ public final class StoreReads implements StoreReports, AutoCloseable {
         print("replay a prefix of all streams, ns an event", (double) (System.nanoTime() - begunNanos) / found);
         // Instance 1 has no value, and the cache serves only reads from the log's first instance.
         time("read a stream from its batches", () -> read("account-" + random.nextInt(streams), 2, EVENTS));
-        begunNanos = processorNanos();
-        excerpts.start();
-        while (excerpts.lastCopied() < log.last()) {
-            Thread.sleep(10);
-        }
-        print("excerpt an event, us of processor", (processorNanos() - begunNanos) / 1e3 / streams / EVENTS);
-        log.excerptBy(excerpts);
-        time("read a stream from its excerpts", () -> read("account-" + random.nextInt(streams), 2, EVENTS));
         time("read a stream in the last 10 instances",
                 () -> read("account-" + random.nextInt(streams), Math.max(1, log.last() - 9), 0));
         time("replay a prefix of 111 streams", () -> read("account-" + (streams / 100 - 1) + "*", 1, 111 * EVENTS));
@@ -213,7 +198,6 @@ public final class StoreReads implements StoreReports, AutoCloseable {
 
     @Override
     public void close() {
-        excerpts.close();
         index.close();
         store.close();
     }

@@ -6,7 +6,6 @@ import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
 import io.synod.learner.output.Delivered;
-import io.synod.node.learner.index.StreamExcerpts;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.storage.Remnants;
 import io.synod.protocol.Bytes;
@@ -29,6 +28,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,7 +48,7 @@ public final class LearnerDisk {
     private final VirtualDisk device;
     /** The first table is that of the store. The others are copies. */
     private final List<LogFiles> tables = new ArrayList<>(List.of(new LogFiles()));
-    private final Map<Path, IndexFiles> indexes = new TreeMap<>();
+    private final Map<Path, NavigableMap<byte[], byte[]>> indexes = new TreeMap<>();
     /** The checkpoints in which a bit has flipped. Nobody knows that until they are read. */
     private final Set<Checkpoint> damagedCheckpoints = new HashSet<>();
     /** The tables of the remnants that the last start has found or made, by directory. */
@@ -94,19 +94,12 @@ public final class LearnerDisk {
     }
 
     /** The product drops an index by deleting its directory. */
-    IndexFiles indexIn(Path engine) throws IOException {
+    NavigableMap<byte[], byte[]> indexIn(Path engine) throws IOException {
         if (!Files.exists(engine)) {
             Files.createDirectory(engine);
             indexes.remove(engine);
         }
-        return indexes.computeIfAbsent(engine, _ -> new IndexFiles());
-    }
-
-    /** Returns the excerpts of streams that lie in files, also the dead ones. */
-    public List<Delivered> excerpts() {
-        Path engine = directory.resolve(StreamExcerpts.DIRECTORY);
-        IndexFiles files = indexes.get(engine);
-        return files == null || Files.notExists(engine) ? List.of() : files.excerpts();
+        return indexes.computeIfAbsent(engine, _ -> SimulatedIndexEngine.newRecords());
     }
 
     /** Returns all files of this disk. */

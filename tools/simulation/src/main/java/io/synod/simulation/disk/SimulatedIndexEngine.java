@@ -3,13 +3,12 @@ package io.synod.simulation.disk;
 import io.synod.node.learner.index.IndexEngine;
 import io.synod.simulation.random.SeededRandom;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The records of an index or of excerpts. Only now and then, and at an orderly end, do they reach the disk. */
+/** The records of an index. Only now and then, and at an orderly end, do they reach the disk. */
 final class SimulatedIndexEngine implements IndexEngine {
 
     private static final double FLUSHES = 0.01;
@@ -52,14 +51,14 @@ final class SimulatedIndexEngine implements IndexEngine {
         public void close() {}
     }
 
-    private final IndexFiles durable;
+    private final NavigableMap<byte[], byte[]> durable;
     private final NavigableMap<byte[], byte[]> records;
     private final NavigableMap<byte[], byte[]> added = newRecords();
     private final SeededRandom random;
 
-    SimulatedIndexEngine(IndexFiles durable, SeededRandom random) {
+    SimulatedIndexEngine(NavigableMap<byte[], byte[]> durable, SeededRandom random) {
         this.durable = durable;
-        this.records = new TreeMap<>(durable.live);
+        this.records = new TreeMap<>(durable);
         this.random = random;
     }
 
@@ -93,20 +92,8 @@ final class SimulatedIndexEngine implements IndexEngine {
 
     @Override
     public void flush() {
-        durable.live.forEach((key, value) -> {
-            if (!Arrays.equals(value, records.get(key))) {
-                durable.dead.add(Map.entry(key, value));
-            }
-        });
-        durable.live.clear();
-        durable.live.putAll(records);
-    }
-
-    @Override
-    public void purge(byte[] from, byte[] end) {
-        flush();
-        durable.dead.removeIf(record -> Arrays.compareUnsigned(record.getKey(), from) >= 0
-                && Arrays.compareUnsigned(record.getKey(), end) < 0);
+        durable.clear();
+        durable.putAll(records);
     }
 
     @Override

@@ -163,8 +163,6 @@ public final class ErasureCheck {
     }
 
     private void lacksOn(Host host, long through, LearnerDisk disk, String of) {
-        disk.excerpts().forEach(one -> lacksIn(host, through, new Delivered(one.instance(), Bytes.EMPTY, one.runs()),
-                "an excerpt" + of));
         for (Path file : disk.files()) {
             // What a recovery has set aside is a backup from before, which the operator must delete.
             if (disk.directory().relativize(file).toString().startsWith(SET_ASIDE)) {

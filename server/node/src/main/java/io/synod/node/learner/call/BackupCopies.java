@@ -1,7 +1,6 @@
 package io.synod.node.learner.call;
 
 import io.synod.backup.FileSum;
-import io.synod.node.learner.index.StreamExcerpts;
 import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +49,7 @@ final class BackupCopies {
         this.nanos = nanos;
         if (Files.isDirectory(area)) {
             try (Stream<Path> entries = Files.list(area)) {
-                for (Path left : entries.filter(entry -> !entry.endsWith(StreamExcerpts.DIRECTORY)).toList()) {
+                for (Path left : entries.toList()) {
                     StoreFiles.deleteTree(left);
                 }
             }

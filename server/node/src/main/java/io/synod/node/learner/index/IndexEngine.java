@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sorted keys and values of an {@link IndexTable} or an {@link ExcerptTable}. Keys are in the order of their
+ * The sorted keys and values of an {@link IndexTable} or a {@link KeyTable}. Keys are in the order of their
  * unsigned bytes. No commit is synced: after a crash the engine is at an earlier commit. One thread writes, and any may
  * read until it is closed.
  */
@@ -70,12 +70,6 @@ public interface IndexEngine extends AutoCloseable {
 
     /** Makes all commits and deletions durable. */
     void flush() throws IOException;
-
-    /**
-     * Flushes, and rewrites the files that have replaced or deleted records of a range. The former files are gone at
-     * the latest when the engine has been opened again.
-     */
-    void purge(byte[] from, byte[] end) throws IOException;
 
     @Override
     void close();

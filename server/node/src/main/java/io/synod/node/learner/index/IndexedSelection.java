@@ -60,11 +60,6 @@ final class IndexedSelection implements Selection {
     }
 
     @Override
-    public boolean isRecent(long instance) {
-        return index.isRecent(instance);
-    }
-
-    @Override
     public long firstFrom(long instance) {
         LogId present = log.logId();
         if (!present.equals(candidatesOf)) {

@@ -42,7 +42,7 @@ final class RecentStreams {
     private long newest;
 
     /** The ring has all entries of the instances from this one on and before {@link #end}. */
-    private volatile long first;
+    private long first;
     private volatile long end;
 
     /** @param next the instance that is added first */
@@ -85,11 +85,6 @@ final class RecentStreams {
 
     private void forgetBefore(long instance) {
         first = Math.max(first, instance);
-    }
-
-    /** Returns whether the ring reaches back to an instance. */
-    boolean reaches(long instance) {
-        return instance >= first;
     }
 
     private int slotOf(long entry) {

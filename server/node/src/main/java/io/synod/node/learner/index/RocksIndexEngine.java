@@ -2,7 +2,6 @@ package io.synod.node.learner.index;
 
 import io.synod.storage.EngineFiles;
 import io.synod.storage.EngineVersion;
-import io.synod.storage.FileBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
-import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.Filter;
 import org.rocksdb.FlushOptions;
@@ -25,7 +23,7 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** Keeps the records of an index or of excerpts in RocksDB, without a log of writes. */
+/** Keeps the records of an index in RocksDB, without a write-ahead log. */
 final class RocksIndexEngine implements IndexEngine {
 
     private static final long MEMTABLE_BYTES = 16L << 20;
@@ -101,12 +99,6 @@ final class RocksIndexEngine implements IndexEngine {
                         EngineVersion.portableTables().setBlockCache(cache).setCacheIndexAndFilterBlocks(true)
                                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                                 .setIndexType(IndexType.kTwoLevelIndexSearch).setPinTopLevelIndexAndFilter(true));
-        if (directory.endsWith(StreamExcerpts.DIRECTORY)) {
-            // Values lie as they are in all files. A purge rewrites the whole first level, so that level is small.
-            options.setCompressionType(CompressionType.NO_COMPRESSION).setLevelCompactionDynamicLevelBytes(true)
-                    .setMaxBytesForLevelBase(8 * MEMTABLE_BYTES)
-                    .setMaxOpenFiles(FileBudget.ofThisProcess().excerptFiles());
-        }
         if (directory.endsWith(KeyIndex.DIRECTORY)) {
             // Nearly every lookup is of a new key, which the filters answer.
             options.setMemtablePrefixBloomSizeRatio(FILTER_SHARE).setMemtableWholeKeyFiltering(true)
@@ -187,17 +179,6 @@ final class RocksIndexEngine implements IndexEngine {
     public void flush() throws IOException {
         try (FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
             db.flush(wait);
-        } catch (RocksDBException e) {
-            throw failed(e);
-        }
-    }
-
-    /** Nobody takes a snapshot, so a range that lies in one level has only the last version of each key. */
-    @Override
-    public void purge(byte[] from, byte[] end) throws IOException {
-        flush();
-        try (CompactRangeOptions alone = new CompactRangeOptions().setExclusiveManualCompaction(true)) {
-            db.compactRange(db.getDefaultColumnFamily(), from, end, alone);
         } catch (RocksDBException e) {
             throw failed(e);
         }

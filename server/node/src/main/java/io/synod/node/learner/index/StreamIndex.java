@@ -59,9 +59,6 @@ public final class StreamIndex implements AutoCloseable {
     /** What lies between a position and the log's end. */
     public record Distance(long values, long bytes) {}
 
-    /** The instances of a log from one on and before an end, none of which has a value of a stream. */
-    private record Plain(LogId log, long from, long end) {}
-
     private final DeliveredLog log;
     private final @Nullable Path directory;
     private final NameWindow inMemory;
@@ -76,7 +73,6 @@ public final class StreamIndex implements AutoCloseable {
     private volatile @Nullable IndexTable table;
     private volatile IndexTable.@Nullable Progress progress;
     private volatile @Nullable RecentStreams recent;
-    private volatile Plain plain = new Plain(LogId.UNKNOWN, 0, 0);
     private volatile boolean closed;
     private volatile boolean isDamaged;
     /** When the log last got earlier instances. */
@@ -197,7 +193,6 @@ public final class StreamIndex implements AutoCloseable {
         }
         long values = from.end().values();
         long bytes = from.end().bytes();
-        long plainFrom = plain.end == instance && plain.log.equals(from.log()) ? plain.from : instance;
         for (long last = Math.min(log.last(), instance + STEP_INSTANCES); instance <= last
                 && bytes - from.end().bytes() < STEP_BYTES; instance++) {
             Delivered delivered;
@@ -205,7 +200,6 @@ public final class StreamIndex implements AutoCloseable {
                 delivered = readOrNull(instance);
             } catch (RecordDamagedException e) {
                 opened.addDamaged(instance);
-                plainFrom = instance + 1;
                 continue;
             } catch (ProblemException e) {
                 // The store cannot open a file for now, which is no reason to make the index again.
@@ -215,13 +209,10 @@ public final class StreamIndex implements AutoCloseable {
             if (delivered == null) {
                 break;
             }
-            int streams = add(delivered, opened, newest);
-            entries += streams;
-            plainFrom = streams > 0 ? instance + 1 : plainFrom;
+            entries += add(delivered, opened, newest);
             values += delivered.values();
             bytes += delivered.batch().length();
         }
-        plain = new Plain(from.log(), plainFrom, instance);
         IndexTable.Totals end = new IndexTable.Totals(instance, values, bytes);
         if (instance - marked.instance() >= STEP_INSTANCES || bytes - marked.bytes() >= STEP_BYTES) {
             opened.add(end);
@@ -397,18 +388,6 @@ public final class StreamIndex implements AutoCloseable {
         }
         start();
         return new IndexedSelection(this, log, filter);
-    }
-
-    /** Returns the end of the index if it has met no stream from an instance on, and otherwise that instance. */
-    long afterPlain(LogId of, long instance) {
-        Plain known = plain;
-        return known.log.equals(of) && known.from <= instance ? Math.max(instance, known.end) : instance;
-    }
-
-    /** Returns whether memory knows the streams from an instance on. */
-    boolean isRecent(long instance) {
-        RecentStreams newest = recent;
-        return newest != null && newest.reaches(instance);
     }
 
     /** Returns what memory knows about a filter without prefixes, from an instance or a later one on. */

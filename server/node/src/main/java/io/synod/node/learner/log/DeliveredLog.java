@@ -3,11 +3,8 @@ package io.synod.node.learner.log;
 import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
-import io.synod.learner.output.ValueRun;
-import io.synod.learner.setup.StoreDamage;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.record.LogPart;
-import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.storage.LearnerStore;
@@ -95,8 +92,6 @@ public final class DeliveredLog {
     private volatile Function<StreamFilter, Selection> selections = filter -> filter::matches;
     private volatile ReadFence.Epochs epochs = (consumer, epoch) -> {};
     private volatile StreamCache streamCache;
-    private volatile Excerpts excerpts = Excerpts.NONE;
-    private volatile InstanceRanges healed = InstanceRanges.NONE;
 
     /** Creates a log that is only in memory. */
     public DeliveredLog(int instancesMax, long bytesMax) {
@@ -125,26 +120,6 @@ public final class DeliveredLog {
     /** Has filtered reads use an index. */
     public void selectBy(Function<StreamFilter, Selection> index) {
         selections = index;
-    }
-
-    /** Has reads of one stream take excerpts in place of whole instances. */
-    public void excerptBy(Excerpts source) {
-        excerpts = source;
-    }
-
-    Excerpts excerpts() {
-        return excerpts;
-    }
-
-    /** Says that a hole is about to be filled. Its source may have erased values that the excerpts still have. */
-    public synchronized void onHealing(InstanceRanges.Range hole) {
-        healed = healed.union(InstanceRanges.of(hole));
-    }
-
-    /** Returns whether an instance is known to be unreadable in the store, or was healed by this process. */
-    boolean isOrWasHole(long instance) {
-        StoreDamage damage = store.damage();
-        return damage != null && damage.holes().contains(instance) || healed.contains(instance);
     }
 
     /** Sets the judge of the reads that carry a consumer's epoch. */
@@ -360,11 +335,6 @@ public final class DeliveredLog {
         return Math.max(floor(), store.first());
     }
 
-    /** Returns the instance of the last snapshot that this process has skipped to; 0 if there is none. */
-    public long skippedTo() {
-        return skippedTo;
-    }
-
     private long floor() {
         long snapshot = skippedTo;
         return store.stored() < snapshot ? snapshot + 1 : 0;
@@ -448,7 +418,8 @@ public final class DeliveredLog {
      * Returns the next instance of a read, or null to end the read. If the read already has values, a dropped or
      * damaged instance also ends it, and the reader gets the exception from its next read.
      */
-    private @Nullable Delivered following(long instance, boolean gotSome) {
+    @Nullable
+    Delivered following(long instance, boolean gotSome) {
         if (!gotSome) {
             return get(instance);
         }
@@ -511,67 +482,7 @@ public final class DeliveredLog {
         Bytes stream = selection.onlyStream();
         return stream != null && from.index() == 0 && from.instance() == first()
                 ? streamCache.read(stream, from.instance(), valuesMax, readBytesMax, selection, consumer)
-                : scan(from, valuesMax, readBytesMax, selection, consumer);
-    }
-
-    /** Reads past the cache. What is new since an earlier read is found sooner in memory than among the excerpts. */
-    LogPosition scan(LogPosition from, int valuesMax, long readBytesMax, Selection selection, ValueConsumer consumer) {
-        boolean isNew = from.instance() > window.first() && selection.isRecent(from.instance());
-        ExcerptReader reader = new ExcerptReader(this, selection, isNew ? null : selection.onlyStream(), false);
-        long instance = reader.firstFrom(from.instance(), valuesMax);
-        int skipped = instance == from.instance() ? from.index() : 0;
-        int valuesLeft = valuesMax;
-        long bytesLeft = readBytesMax;
-        long lookedAt = 0;
-        for (int count = 0; count < INSTANCES_A_READ && lookedAt < BYTES_A_READ; count++) {
-            Delivered excerpt = reader.excerpt(instance, valuesLeft, bytesLeft);
-            Delivered delivered = excerpt != null ? excerpt : following(instance, valuesLeft < valuesMax);
-            if (delivered == null) {
-                break;
-            }
-            lookedAt += excerpt != null ? LogRecords.length(excerpt) : delivered.batch().length();
-            long stamp = LogEntry.Timestamp.stampOf(delivered.batch());
-            consumer.time(stamp);
-            boolean isAdmitted = selection.admits(LogEntry.Timestamp.millisOf(stamp));
-            boolean isInAppend = false;
-            for (ValueRun run : delivered.runs()) {
-                if (!isAdmitted || run.firstIndex() + run.count() <= skipped) {
-                    continue;
-                }
-                int index = run.firstIndex();
-                for (Bytes value : run.values()) {
-                    if (index >= skipped) {
-                        if ((valuesLeft <= 0 || bytesLeft <= 0) && !isInAppend) {
-                            return new LogPosition(instance, index);
-                        }
-                        LabeledValue labeled = LabeledValue.of(value);
-                        isInAppend = labeled != null && labeled.hasMore();
-                        if (labeled == null ? selection.matchesPlain(value) : selection.matches(labeled)) {
-                            valuesLeft--;
-                            bytesLeft -= value.length();
-                            give(instance, index, run, value, labeled, consumer);
-                        }
-                    }
-                    index++;
-                }
-            }
-            instance = reader.firstFrom(instance + 1, valuesLeft);
-            skipped = 0;
-            if (excerpt != null && valuesLeft <= 0) {
-                break;
-            }
-        }
-        return new LogPosition(instance, skipped);
-    }
-
-    static void give(long instance, int index, ValueRun run, Bytes value, @Nullable LabeledValue labeled,
-            ValueConsumer consumer) {
-        long number = run.firstNumber() + index - run.firstIndex();
-        if (labeled == null) {
-            consumer.accept(instance, index, run.session(), number, value);
-        } else {
-            consumer.acceptLabeled(instance, index, run.session(), number, labeled);
-        }
+                : LogSearch.readForwards(this, from, valuesMax, readBytesMax, selection, consumer);
     }
 
     /**

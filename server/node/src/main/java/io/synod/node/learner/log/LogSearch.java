@@ -2,7 +2,6 @@ package io.synod.node.learner.log;
 
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ValueRun;
-import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
@@ -12,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the delivered log backwards, and tells the time of a place in it. Thread-safe. */
+/** Reads the delivered log in both directions, and tells the time of a place in it. Thread-safe. */
 public final class LogSearch {
 
     /** A change of members is followed by about a thousand instances without a time. */
@@ -21,6 +20,66 @@ public final class LogSearch {
     private record Found(ValueRun run, int index, Bytes value, @Nullable LabeledValue labeled) {}
 
     private LogSearch() {}
+
+    /** Reads as {@link DeliveredLog#read} does, but past the cache of streams. */
+    static LogPosition readForwards(DeliveredLog log, LogPosition from, int valuesMax, long readBytesMax,
+            Selection selection, DeliveredLog.ValueConsumer consumer) {
+        long instance = firstWanted(log, from.instance(), selection);
+        int skipped = instance == from.instance() ? from.index() : 0;
+        int valuesLeft = valuesMax;
+        long bytesLeft = readBytesMax;
+        long lookedAt = 0;
+        for (int count = 0; count < DeliveredLog.INSTANCES_A_READ && lookedAt < DeliveredLog.BYTES_A_READ; count++) {
+            Delivered delivered = log.following(instance, valuesLeft < valuesMax);
+            if (delivered == null) {
+                break;
+            }
+            lookedAt += delivered.batch().length();
+            long stamp = LogEntry.Timestamp.stampOf(delivered.batch());
+            consumer.time(stamp);
+            boolean isAdmitted = selection.admits(LogEntry.Timestamp.millisOf(stamp));
+            boolean isInAppend = false;
+            for (ValueRun run : delivered.runs()) {
+                if (!isAdmitted || run.firstIndex() + run.count() <= skipped) {
+                    continue;
+                }
+                int index = run.firstIndex();
+                for (Bytes value : run.values()) {
+                    if (index >= skipped) {
+                        if ((valuesLeft <= 0 || bytesLeft <= 0) && !isInAppend) {
+                            return new LogPosition(instance, index);
+                        }
+                        LabeledValue labeled = LabeledValue.of(value);
+                        isInAppend = labeled != null && labeled.hasMore();
+                        if (labeled == null ? selection.matchesPlain(value) : selection.matches(labeled)) {
+                            valuesLeft--;
+                            bytesLeft -= value.length();
+                            give(instance, index, run, value, labeled, consumer);
+                        }
+                    }
+                    index++;
+                }
+            }
+            instance = firstWanted(log, instance + 1, selection);
+            skipped = 0;
+        }
+        return new LogPosition(instance, skipped);
+    }
+
+    private static long firstWanted(DeliveredLog log, long instance, Selection selection) {
+        long end = log.last() + 1;
+        return instance >= end ? instance : Math.min(selection.firstFrom(instance), end);
+    }
+
+    static void give(long instance, int index, ValueRun run, Bytes value, @Nullable LabeledValue labeled,
+            DeliveredLog.ValueConsumer consumer) {
+        long number = run.firstNumber() + index - run.firstIndex();
+        if (labeled == null) {
+            consumer.accept(instance, index, run.session(), number, value);
+        } else {
+            consumer.acceptLabeled(instance, index, run.session(), number, labeled);
+        }
+    }
 
     /**
      * Reads the values before a position, the newest first, within the same bounds as {@link DeliveredLog#read}.
@@ -33,19 +92,13 @@ public final class LogSearch {
         int valuesLeft = valuesMax;
         long bytesLeft = bytesMax;
         long lookedAt = 0;
-        ExcerptReader reader = new ExcerptReader(log, selection, selection.onlyStream(), true);
-        Delivered excerpt = null;
         long instance = Math.min(before.instance() - (before.index() == 0 ? 1 : 0), log.last());
         for (int left = DeliveredLog.INSTANCES_A_READ; left > 0
                 && lookedAt < DeliveredLog.BYTES_A_READ; left--, instance--) {
-            instance = reader.lastUpTo(instance, valuesLeft);
-            if (excerpt != null && valuesLeft <= 0 && instance >= log.first()) {
-                break;
-            }
-            excerpt = reader.excerpt(instance, valuesLeft, bytesLeft);
+            instance = selection.lastUpTo(instance);
             Delivered delivered;
             try {
-                delivered = excerpt != null ? excerpt : retained(log, instance);
+                delivered = retained(log, instance);
             } catch (RecordDamagedException e) {
                 if (valuesLeft == valuesMax) {
                     throw e;
@@ -56,7 +109,7 @@ public final class LogSearch {
                 // The log may have got earlier instances since, which this read has not seen.
                 return LogPosition.atStartOf(Math.max(instance + 1, log.first()));
             }
-            lookedAt += excerpt != null ? LogRecords.length(excerpt) : delivered.batch().length();
+            lookedAt += delivered.batch().length();
             consumer.time(LogEntry.Timestamp.stampOf(delivered.batch()));
             for (Found found : valuesOf(delivered, instance == before.instance() ? before.index() : Integer.MAX_VALUE)
                     .reversed()) {
@@ -67,7 +120,7 @@ public final class LogSearch {
                 if (selection.matches(labeled)) {
                     valuesLeft--;
                     bytesLeft -= found.value.length();
-                    DeliveredLog.give(instance, found.index, found.run, found.value, labeled, consumer);
+                    give(instance, found.index, found.run, found.value, labeled, consumer);
                 }
             }
         }

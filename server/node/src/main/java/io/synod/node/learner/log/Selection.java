@@ -23,11 +23,6 @@ public interface Selection {
         return null;
     }
 
-    /** Returns whether {@link #firstFrom} is likely to answer for an instance from memory. */
-    default boolean isRecent(long instance) {
-        return false;
-    }
-
     /** Returns whether {@link #matches} has refused a value only because the value is erased. */
     default boolean hasOmittedErased() {
         return false;

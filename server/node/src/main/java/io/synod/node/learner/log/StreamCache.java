@@ -79,7 +79,7 @@ final class StreamCache {
         RecordedValues added = new RecordedValues(consumer, streamBytesMax - known.records.length());
         LogPosition next = LogPosition.atStartOf(known.end);
         try {
-            next = log.scan(next, valuesMax - known.count,
+            next = LogSearch.readForwards(log, next, valuesMax - known.count,
                     bytesMax - known.records.length() + (long) known.count * RecordedValues.HEAD_BYTES, selection,
                     added);
         } catch (PositionGoneException | RecordDamagedException e) {

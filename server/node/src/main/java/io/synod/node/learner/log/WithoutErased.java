@@ -49,11 +49,6 @@ final class WithoutErased implements Selection {
     }
 
     @Override
-    public boolean isRecent(long instance) {
-        return values.isRecent(instance);
-    }
-
-    @Override
     public long firstFrom(long instance) {
         return values.firstFrom(instance);
     }

@@ -77,8 +77,6 @@ final class Healer {
             boolean isEarlier = step.range().last() < holdings.own().first();
             if (isEarlier) {
                 erasures.index().onGrowing();
-            } else {
-                erasures.log().onHealing(step.range());
             }
             boolean isStored = step.isHole() ? store.prependHole(step.range())
                     : !part.instances().isEmpty() && store.fill(erasures.cleaned(part));

@@ -67,7 +67,7 @@ class FollowerIndexTests {
         SessionId session = anySession();
         Bytes value = new Labels(some(NAMES, random.nextInt(3)), Map.of()).attachTo(Bytes.ofUtf8("v"));
         LabeledValue labeled = LabeledValue.of(value);
-        DeliveredLog.give(instance, 0, Deliveries.run(session, 1, 0, value), value, labeled, index);
+        LogSearch.give(instance, 0, Deliveries.run(session, 1, 0, value), value, labeled, index);
         List<Integer> fitting = new ArrayList<>();
         interests.forEach((follower, interest) -> {
             StreamFilter streams = interest.streams();
