@@ -42,6 +42,8 @@ class ServiceMutantTests {
                         "model: "),
                 Arguments.of("skips cached values", "io.synod.node.learner.log.StreamCache", "RecordedValues.replay",
                         Mix.STREAMS, "model: "),
+                Arguments.of("indexes no keys", "io.synod.node.learner.index.KeyIndex", "KeyTable.add", Mix.STREAMS,
+                        "U6: "),
                 Arguments.of("has no mask", LOG, "Erasures.mask", Mix.ERASURES, "E2: "),
                 Arguments.of("loses its notes in a crash", LOG, "LearnerStore.beginErasure", Mix.ERASURES, "E[238]: "),
                 Arguments.of("leaves its memory", LOG, "RecordWindow.replace", Mix.ERASURES, "E[238]: "),

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class HostedLearner {
 
     private static final String STORE_THREAD = "paxos-learner-storage";
-    private static final String INDEX_THREADS = "paxos-stream-";
+    private static final String STREAMS_THREAD = "paxos-stream-index";
+    private static final String KEYS_THREAD = "paxos-key-index";
 
     private final Surroundings around;
     private final OpenedStore opened;
@@ -40,6 +41,7 @@ public final class HostedLearner {
     private final Peers peers;
     private final LearnerPart part;
     private final Pages pages;
+    private final KeyIndexCheck keys;
     private final boolean beganEmpty;
     private final StoredCheckpoints checkpoints;
     /** How many tasks the loop had taken after the last step of any thread. */
@@ -58,6 +60,7 @@ public final class HostedLearner {
         LearnerHost host = new LearnerHost(loop, node::memberships, peers::addresses, ServiceCalls.over(peers, null),
                 false, () -> null, node.settings().levels(), Logger.of(LearnerPart.class));
         this.part = LearnerDisk.read(() -> new LearnerPart(host, new LearnerPart.Recovered(learner, opened.storage())));
+        this.keys = new KeyIndexCheck(part, around.checks());
         this.beganEmpty = part.store().stored() == 0;
         this.pages = new Pages(opened.life(), part.log(), around.erasureCheck());
         this.checkpoints = new StoredCheckpoints(around, opened, part);
@@ -102,7 +105,9 @@ public final class HostedLearner {
         if (thread.name().equals(STORE_THREAD) && loop.posted() > posted) {
             afterReports(part.store().damage(), part.store().failure() != null);
         }
-        if (!thread.name().startsWith(INDEX_THREADS)) {
+        if (thread.name().equals(KEYS_THREAD)) {
+            keys.check(disk().isDamaged() || !knownHoles().isEmpty());
+        } else if (!thread.name().equals(STREAMS_THREAD)) {
             checkpoints.checkChanges();
             around.copiesCheck().acted(host(), disk());
         }

@@ -69,6 +69,6 @@ public record OpenedStore(Life life, SimulatedScheduler scheduler, LearnerDisk d
                 new LearnerServiceSettings.Memory(Math.toIntExact(cluster.memoryInstances(hasDisk)), Long.MAX_VALUE),
                 cluster.keeping().checkpointsKept(), FREE_BYTES_MIN, ObjectTails.BYTES_MAX,
                 Duration.ofNanos(cluster.excludeNanos()), !hasDisk && !cluster.memory(),
-                () -> around.skipCheck().skipThrough(host.id()), Duration.ZERO);
+                () -> around.skipCheck().skipThrough(host.id()), Duration.ofDays(1_000));
     }
 }

@@ -2,6 +2,7 @@ package io.synod.simulation.learner;
 
 import io.synod.node.learner.LearnerMachines;
 import io.synod.simulation.check.ClusterChecker;
+import io.synod.simulation.failure.Checks;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.FaultCounters;
@@ -20,5 +21,6 @@ public record Surroundings(
         CopiesCheck copiesCheck,
         VouchingCheck vouchingCheck,
         ErasureCheck erasureCheck,
+        Checks checks,
         FaultCounters faults,
         Trace trace) {}

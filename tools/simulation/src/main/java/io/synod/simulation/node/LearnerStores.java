@@ -92,7 +92,7 @@ public final class LearnerStores {
         this.around = new Surroundings(options, roles, events, http, checker, new KeepingCheck(checker, checks),
                 new RetentionCheck(options, events, http, random.fork("retention"), checker, checks),
                 new SkipCheck(options, events, http, copies, checks, trace), copies,
-                new VouchingCheck(http, checker, checks), new ErasureCheck(checker, checks), faults, trace);
+                new VouchingCheck(http, checker, checks), new ErasureCheck(checker, checks), checks, faults, trace);
         this.disks = new LearnerDisk[learners];
         this.lent = new LearnerDisk[learners];
         this.emptiedAt = new long[learners];

@@ -25,7 +25,6 @@ public final class KeyLookup implements AutoCloseable {
 
     private static final Logger logger = Logger.of(KeyLookup.class);
     private static final long WAIT_MILLIS = 1_000;
-    private static final Duration POLL = Duration.ofMillis(1);
     private static final Duration FAILED_PAUSE = Duration.ofMillis(50);
     private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -71,6 +70,11 @@ public final class KeyLookup implements AutoCloseable {
         } else if (4 * share > 1) {
             index.start();
         }
+    }
+
+    /** Returns null if this learner keeps no index. */
+    public @Nullable KeyIndex index() {
+        return index;
     }
 
     /** Returns whether keys must be looked up before their values are submitted. */
@@ -120,10 +124,7 @@ public final class KeyLookup implements AutoCloseable {
         long last = log.last();
         // The first index of an upgraded log is waited for only once, which is enough for a small log.
         long waitMillis = isFirstBuild && present != null ? 0 : WAIT_MILLIS;
-        long endNanos = scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
-        while (!Objects.requireNonNull(index).reaches(last) && scheduler.nanoTime() - endNanos < 0) {
-            scheduler.sleep(POLL);
-        }
+        var unused = Objects.requireNonNull(index).await(last, Duration.ofMillis(waitMillis));
         present = new Present(last, begunNanos);
         Map<Digest, KeyOriginal> found = search(keys, last);
         if (found == null) {

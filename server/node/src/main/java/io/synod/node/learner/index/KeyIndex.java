@@ -2,6 +2,8 @@ package io.synod.node.learner.index;
 
 import io.synod.learner.output.Delivered;
 import io.synod.logging.Logger;
+import io.synod.node.learner.index.LogFollower.Kind;
+import io.synod.node.learner.index.LogFollower.Step;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
@@ -12,20 +14,14 @@ import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.entry.ValueBlocks;
 import io.synod.protocol.stream.KeyOriginal;
 import io.synod.protocol.stream.ValueDigests;
-import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +34,8 @@ public final class KeyIndex implements AutoCloseable {
     public static final String DIRECTORY = "key-index";
 
     private static final Logger logger = Logger.of(KeyIndex.class);
-    private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final Duration REST = Duration.ofMillis(100);
+    private static final Duration RETRY = Duration.ofSeconds(10);
     private static final int STEP_INSTANCES = 1_024;
     private static final long STEP_BYTES = 1 << 20;
     /** After a crash, writers wait until at most so many steps have been made again. */
@@ -47,22 +43,13 @@ public final class KeyIndex implements AutoCloseable {
 
     private final DeliveredLog log;
     private final StreamIndex streams;
-    private final Path directory;
-    private final IndexEngine.Opener engine;
     private final long windowMillis;
     private final Scheduler scheduler;
-    private final ScheduledThread task;
-    private final AtomicBoolean started = new AtomicBoolean();
-    /** Readers of the table hold the read lock, and whoever closes it holds the write lock. */
-    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-    private volatile @Nullable KeyTable table;
+    private final LogFollower<KeyTable> follower;
     private volatile long keylessThrough;
-    private volatile boolean isUseless;
-    private volatile boolean closed;
+
     // Only the task uses the following fields.
     private long steps;
-    private long retryNanos;
-    private boolean hasFailedBefore;
     private boolean isAnnounced;
 
     /**
@@ -73,17 +60,15 @@ public final class KeyIndex implements AutoCloseable {
             Scheduler scheduler) {
         this.log = log;
         this.streams = streams;
-        this.directory = data.resolve(DIRECTORY);
-        this.engine = engine;
         this.windowMillis = window.toMillis();
         this.scheduler = scheduler;
-        this.retryNanos = scheduler.nanoTime();
-        this.task = scheduler.newTask("paxos-key-index", this::run);
+        this.follower = new LogFollower<>(new Kind<>("index of idempotency keys", REST, RETRY, this::open, this::step),
+                log, data.resolve(DIRECTORY), engine, scheduler);
     }
 
     /** Returns whether this process or an earlier one has begun the index. */
     public boolean exists() {
-        return Files.exists(directory);
+        return follower.exists();
     }
 
     /** Says that the log's table of keys is empty after an instance. A beginning without keys is not read again. */
@@ -95,25 +80,16 @@ public final class KeyIndex implements AutoCloseable {
 
     /** Has the log indexed from now on. The call does not wait. */
     public void start() {
-        if (!started.get() && !closed && !started.getAndSet(true)) {
-            task.start();
-        }
+        follower.start();
     }
 
-    /** Returns whether the index has an instance, and otherwise has it go on at once. */
-    public boolean reaches(long instance) {
-        KeyTable now = usable();
-        if (now != null && now.next() > instance) {
-            return true;
-        }
-        start();
-        task.unpark();
-        return false;
+    /** Waits until the index has an instance, and returns false if it does not get there in time. */
+    public boolean await(long instance, Duration timeout) throws InterruptedException {
+        return follower.await(timeout, () -> follower.ask(false, now -> reaches(now, instance)) ? this : null) != null;
     }
 
-    private @Nullable KeyTable usable() {
-        KeyTable now = table;
-        return now != null && !isUseless && now.log.equals(log.logId()) ? now : null;
+    private boolean reaches(KeyTable now, long instance) {
+        return now.log.equals(log.logId()) && now.next() > instance;
     }
 
     /**
@@ -123,11 +99,9 @@ public final class KeyIndex implements AutoCloseable {
      */
     public @Nullable Map<Digest, KeyOriginal> find(List<Digest> keys, long through, SessionLimits limits) {
         Map<Digest, KeyTable.Place> places = new HashMap<>();
-        lock.readLock().lock();
-        try {
-            KeyTable now = usable();
-            if (now == null || now.next() <= through || lacksKeys(now)) {
-                return null;
+        boolean isCurrent = follower.ask(false, now -> {
+            if (!reaches(now, through) || lacksKeys(now)) {
+                return false;
             }
             for (Digest key : keys) {
                 KeyTable.Place place = now.find(key);
@@ -136,15 +110,12 @@ public final class KeyIndex implements AutoCloseable {
                     places.put(key, place);
                 }
             }
-            return originalsAt(places);
-        } catch (IOException e) {
-            logger.warn("The index of idempotency keys cannot be read, and is made again: {}", e.toString());
-            isUseless = true;
-            return null;
+            return true;
+        });
+        try {
+            return isCurrent ? originalsAt(places) : null;
         } catch (RecordDamagedException | ProblemException e) {
             return null;
-        } finally {
-            lock.readLock().unlock();
         }
     }
 
@@ -185,47 +156,17 @@ public final class KeyIndex implements AutoCloseable {
         return new KeyOriginal(place.instance(), place.index(), digests.essence());
     }
 
-    private long run() {
-        if (closed) {
-            closeTable();
-            return Scheduler.END;
-        }
-        try {
-            return scheduler.nanoTime() - retryNanos >= 0 && log.logId().isKnown() && step() ? 0 : REST_NANOS;
-        } catch (IOException | RuntimeException e) {
-            logger.warn("The index of idempotency keys in {} has failed, and is made again. Until then, values with"
-                    + " keys need another learner: {}", directory, e.toString());
-            isUseless = true;
-            retryNanos = scheduler.nanoTime() + (hasFailedBefore ? RETRY_NANOS : 0);
-            hasFailedBefore = true;
-            return REST_NANOS;
-        }
-    }
-
-    /** Returns whether more is to be done at once. */
-    private boolean step() throws IOException {
-        if (isUseless) {
-            closeTable();
-            StoreFiles.deleteTree(directory);
-            isUseless = false;
-        }
-        KeyTable now = table;
-        if (now == null) {
-            now = open();
-            table = now;
-            isAnnounced = false;
-        }
+    private Step step(KeyTable now) throws IOException {
         if (!now.log.equals(log.logId()) || now.next() < log.first() || now.hole > 0 && isReadable(now.hole)
                 || now.cutAt > log.first() && !streams.isGrowing()) {
-            isUseless = true;
-            return true;
+            return Step.OUTDATED;
         }
         boolean isBehind = now.next() <= log.last() && follow(now);
         if (!isBehind && !isAnnounced) {
             isAnnounced = true;
             logger.info("The index of idempotency keys is ready, up to instance {}", now.next() - 1);
         }
-        return isBehind;
+        return isBehind ? Step.BEHIND : Step.CURRENT;
     }
 
     private boolean isReadable(long instance) {
@@ -236,7 +177,8 @@ public final class KeyIndex implements AutoCloseable {
         }
     }
 
-    private KeyTable open() throws IOException {
+    private KeyTable open(IndexEngine engine) throws IOException {
+        isAnnounced = false;
         long retained = log.first();
         long first;
         try {
@@ -244,14 +186,8 @@ public final class KeyIndex implements AutoCloseable {
         } catch (RecordDamagedException e) {
             first = e.hole().first();
         }
-        IndexEngine opened = engine.open(directory);
-        try {
-            return new KeyTable(opened, log.logId(), Math.max(first, keylessThrough + 1),
-                    first <= retained && keylessThrough < retained);
-        } catch (IOException | RuntimeException e) {
-            opened.close();
-            throw e;
-        }
+        return new KeyTable(engine, log.logId(), Math.max(first, keylessThrough + 1),
+                first <= retained && keylessThrough < retained);
     }
 
     private boolean follow(KeyTable now) throws IOException {
@@ -284,24 +220,8 @@ public final class KeyIndex implements AutoCloseable {
         return next - from >= STEP_INSTANCES || bytes >= STEP_BYTES;
     }
 
-    private void closeTable() {
-        lock.writeLock().lock();
-        try {
-            KeyTable now = table;
-            table = null;
-            if (now != null) {
-                now.close();
-            }
-        } finally {
-            lock.writeLock().unlock();
-        }
-    }
-
     @Override
     public void close() {
-        closed = true;
-        task.unpark();
-        // Another node may open the directory next.
-        var unused = task.join(Duration.ofSeconds(10));
+        follower.close();
     }
 }

@@ -3,20 +3,18 @@ package io.synod.node.learner.index;
 import io.synod.learner.output.Delivered;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
+import io.synod.node.learner.index.LogFollower.Kind;
+import io.synod.node.learner.index.LogFollower.Step;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamFilter;
-import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -24,14 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the instances that have values of a stream. A thread of its own follows the delivered log, from the first use
+ * Finds the instances that have values of a stream. A task follows the delivered log, from the first use
  * of streams at this learner on, so a log without streams pays nothing. The index only spares readers instances: what
  * it does not cover they search in the log, and an index that fails is made again. Only a list of streams has to wait
  * for the index. Thread-safe.
@@ -43,10 +39,9 @@ public final class StreamIndex implements AutoCloseable {
 
     private static final Logger logger = Logger.of(StreamIndex.class);
 
-    private static final long REST_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final Duration LIST_POLL = Duration.ofMillis(2);
-    private static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Duration REST = Duration.ofMillis(20);
+    private static final Duration STANDSTILL = Duration.ofSeconds(10);
+    private static final Duration RETRY = Duration.ofMinutes(1);
     private static final long GROWING_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final int STEP_INSTANCES = 128;
     private static final long STEP_BYTES = 512 << 10;
@@ -60,53 +55,48 @@ public final class StreamIndex implements AutoCloseable {
     public record Distance(long values, long bytes) {}
 
     private final DeliveredLog log;
-    private final @Nullable Path directory;
     private final NameWindow inMemory;
-    private final IndexEngine.Opener engine;
     private final Scheduler scheduler;
-    private final ScheduledThread thread;
-    private final AtomicBoolean started = new AtomicBoolean();
-
-    /** Readers of the table hold the read lock, and whoever closes it holds the write lock. */
-    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-
-    private volatile @Nullable IndexTable table;
+    /** Is null for a learner without a disk. */
+    private final @Nullable LogFollower<IndexTable> follower;
+    /** Is null until the open table has been compared with the log. */
     private volatile IndexTable.@Nullable Progress progress;
     private volatile @Nullable RecentStreams recent;
-    private volatile boolean closed;
-    private volatile boolean isDamaged;
     /** When the log last got earlier instances. */
     private volatile long grownNanos;
+
+    // Only the task uses the following fields.
+    private ProgressLog building;
     private long segmentStart;
     private IndexTable.Totals marked = new IndexTable.Totals(0, 0, 0);
 
     /** @param directory null for a learner without a disk, whose readers search its memory */
     public StreamIndex(DeliveredLog log, @Nullable Path directory, IndexEngine.Opener engine, Scheduler scheduler) {
-        this.engine = engine;
         this.scheduler = scheduler;
-        this.thread = scheduler.newThread("paxos-stream-index", this::run);
+        this.building = new ProgressLog(logger, scheduler::nanoTime);
         this.log = log;
-        this.directory = directory;
         this.grownNanos = scheduler.nanoTime() - GROWING_NANOS;
         this.inMemory = new NameWindow(log);
+        this.follower = directory == null ? null : new LogFollower<>(
+                new Kind<>("index of streams", REST, RETRY, this::open, this::step), log, directory, engine, scheduler);
     }
 
     /** Goes on with an index that an earlier process has begun. */
     public void resume() {
-        if (directory != null && Files.exists(directory)) {
+        if (isUsed()) {
             start();
         }
     }
 
     /** Returns whether this process or an earlier one has indexed the log, because somebody has asked for streams. */
     public boolean isUsed() {
-        return started.get() || directory != null && Files.exists(directory);
+        return follower != null && follower.exists();
     }
 
     /** Has the log indexed from now on. */
     public void start() {
-        if (directory != null && !closed && !started.getAndSet(true)) {
-            thread.start();
+        if (follower != null) {
+            follower.start();
         }
     }
 
@@ -119,66 +109,41 @@ public final class StreamIndex implements AutoCloseable {
         return scheduler.nanoTime() - grownNanos < GROWING_NANOS;
     }
 
-    private void run() {
-        Path place = Objects.requireNonNull(directory);
-        boolean hasFailedBefore = false;
-        while (!closed) {
-            try {
-                follow(place);
-            } catch (IOException | RuntimeException e) {
-                logger.warn("The index of streams in {} has failed, and will be rebuilt {}. "
-                        + "Until it is ready, readers search the log: {}",
-                        place, hasFailedBefore ? "in a minute" : "now", e.toString());
-                isDamaged = true;
-                closeTable();
-                // Rebuilding cures a damaged file. A failure that returns has another cause, such as a full disk.
-                if (hasFailedBefore) {
-                    scheduler.park(RETRY_NANOS);
-                }
-                hasFailedBefore = true;
-            }
-        }
-        closeTable();
-    }
-
-    /** Returns when the index is closed, or must be made again. */
-    private void follow(Path place) throws IOException {
-        if (isDamaged) {
-            StoreFiles.deleteTree(place);
-            isDamaged = false;
-        }
-        IndexTable opened = new IndexTable(engine.open(place));
-        table = opened;
+    private IndexTable open(IndexEngine engine) throws IOException {
+        progress = null;
+        recent = null;
+        IndexTable opened = new IndexTable(engine);
         IndexTable.Progress stored = opened.progress();
         segmentStart = stored == null ? 0 : stored.end().instance();
-        ProgressLog building = new ProgressLog(logger, scheduler::nanoTime);
-        while (!closed && !isDamaged) {
-            LogId present = log.logId();
-            if (stored == null && present.isKnown() && log.last() > 0) {
-                stored = new IndexTable.Progress(present, log.first(), new IndexTable.Totals(log.first(), 0, 0), 0,
-                        log.first());
-            }
-            if (stored != null && present.isKnown()
-                    && (!stored.log().equals(present) || stored.end().instance() < log.first()
-                            || opened.beginsAfter(log.first()) && !isGrowing())) {
-                // Another log may have other values in the same instances, and a gap would make the totals wrong. A
-                // store that was replaced may reach further back than the index.
-                isDamaged = true;
-            } else if (stored != null && present.isKnown() && stored.end().instance() <= log.last()) {
-                stored = step(opened, stored);
-                building.report("The index of streams has reached instance {} of {}", stored.end().instance() - 1,
-                        log.last());
-            }
-            progress = isDamaged ? null : stored;
-            if (stored == null || !present.isKnown() || stored.end().instance() > log.last()) {
-                scheduler.park(REST_NANOS);
-                building = new ProgressLog(logger, scheduler::nanoTime);
-            }
-        }
-        closeTable();
+        return opened;
     }
 
-    private IndexTable.Progress step(IndexTable opened, IndexTable.Progress from) throws IOException {
+    private Step step(IndexTable opened) throws IOException {
+        IndexTable.Progress from = progress != null ? progress : opened.progress();
+        if (from == null) {
+            if (log.last() == 0) {
+                return Step.CURRENT;
+            }
+            long first = log.first();
+            from = new IndexTable.Progress(log.logId(), first, new IndexTable.Totals(first, 0, 0), 0, first);
+        }
+        // Another log may have other values in the same instances, and a gap would make the totals wrong. A store
+        // that was replaced may reach further back than the index.
+        if (!from.log().equals(log.logId()) || from.end().instance() < log.first()
+                || opened.beginsAfter(log.first()) && !isGrowing()) {
+            return Step.OUTDATED;
+        }
+        IndexTable.Progress next = from.end().instance() <= log.last() ? extend(opened, from) : from;
+        progress = next;
+        if (next.end().instance() > log.last() || next.end().equals(from.end())) {
+            building = new ProgressLog(logger, scheduler::nanoTime);
+            return Step.CURRENT;
+        }
+        building.report("The index of streams has reached instance {} of {}", next.end().instance() - 1, log.last());
+        return Step.BEHIND;
+    }
+
+    private IndexTable.Progress extend(IndexTable opened, IndexTable.Progress from) throws IOException {
         long instance = from.end().instance();
         long entries = from.entries();
         RecentStreams newest = Objects.requireNonNullElseGet(recent,
@@ -203,7 +168,6 @@ public final class StreamIndex implements AutoCloseable {
                 continue;
             } catch (ProblemException e) {
                 // The store cannot open a file for now, which is no reason to make the index again.
-                scheduler.park(REST_NANOS);
                 break;
             }
             if (delivered == null) {
@@ -252,21 +216,6 @@ public final class StreamIndex implements AutoCloseable {
         return streams.size();
     }
 
-    private void closeTable() {
-        lock.writeLock().lock();
-        try {
-            IndexTable opened = table;
-            table = null;
-            progress = null;
-            recent = null;
-            if (opened != null) {
-                opened.close();
-            }
-        } finally {
-            lock.writeLock().unlock();
-        }
-    }
-
     private interface Question<T extends @Nullable Object> {
         T ask(IndexTable opened, IndexTable.Progress indexed) throws IOException;
     }
@@ -281,20 +230,12 @@ public final class StreamIndex implements AutoCloseable {
 
     private <T extends @Nullable Object> T ask(Predicate<IndexTable.Progress> suffices, T otherwise,
             Question<T> question) {
-        lock.readLock().lock();
-        try {
-            IndexTable opened = table;
+        return follower == null ? otherwise : follower.<T>ask(otherwise, opened -> {
             IndexTable.Progress indexed = progress;
-            boolean covers = indexed != null && !isDamaged && indexed.log().equals(log.logId())
-                    && suffices.test(indexed);
-            return opened != null && indexed != null && covers ? question.ask(opened, indexed) : otherwise;
-        } catch (IOException e) {
-            logger.warn("The index of streams cannot be read, and is being rebuilt: {}", e.toString());
-            isDamaged = true;
-            return otherwise;
-        } finally {
-            lock.readLock().unlock();
-        }
+            return indexed != null && indexed.log().equals(log.logId()) && suffices.test(indexed)
+                    ? question.ask(opened, indexed)
+                    : otherwise;
+        });
     }
 
     /**
@@ -306,24 +247,20 @@ public final class StreamIndex implements AutoCloseable {
      * @throws RecordDamagedException if a retained instance cannot be read, so that its streams are not known
      */
     public @Nullable StreamList list(NameRange range, int limit, Duration timeout) throws InterruptedException {
-        if (directory == null) {
+        if (follower == null) {
             return inMemory.list(range, limit);
         }
-        start();
         long lastAtTheCall = log.last();
-        for (long end = scheduler.nanoTime() + timeout.toNanos();; scheduler.sleep(LIST_POLL)) {
+        return follower.await(timeout, () -> {
             long first = log.first();
             if (first > log.last()) {
                 return new StreamList(List.of(), null, first - 1);
             }
             long last = Math.max(lastAtTheCall, first);
-            StreamList list = this.<@Nullable StreamList>ask(last, null,
+            return this.<@Nullable StreamList>ask(last, null,
                     (opened, indexed) -> opened.beginsAfter(log.first()) ? null
                             : new IndexedNames(opened, log, last).list(range, limit));
-            if (list != null || closed || scheduler.nanoTime() - end >= 0) {
-                return list;
-            }
-        }
+        });
     }
 
     /**
@@ -343,23 +280,22 @@ public final class StreamIndex implements AutoCloseable {
 
     /** Returns whether the index has the copies in all retained instances up to one. */
     private boolean awaitCopies(long last) throws InterruptedException {
-        start();
-        long reached = 0;
-        long endNanos = scheduler.nanoTime() + STANDSTILL_NANOS;
-        while (directory != null && !closed && log.first() <= last && scheduler.nanoTime() - endNanos < 0) {
-            IndexTable.Progress indexed = progress;
-            if (indexed != null && !isDamaged) {
-                if (indexed.copiesFrom() > log.first() && !isGrowing()) {
-                    // Making the index again reads the log once. Otherwise every erasure would read it.
-                    isDamaged = true;
-                } else if (indexed.end().instance() > last) {
-                    return true;
-                } else if (indexed.end().instance() != reached) {
-                    reached = indexed.end().instance();
-                    endNanos = scheduler.nanoTime() + STANDSTILL_NANOS;
-                }
+        LogFollower<IndexTable> following = follower;
+        while (following != null && log.first() <= last) {
+            long before = lastIndexed();
+            Boolean hasAll = following.await(STANDSTILL,
+                    () -> this.<@Nullable Boolean>ask(any -> true, null, (opened, indexed) -> {
+                        if (indexed.copiesFrom() > log.first() && !isGrowing()) {
+                            // Making the index again reads the log once. Otherwise every erasure would read it.
+                            following.rebuild();
+                            return null;
+                        }
+                        long reached = indexed.end().instance() - 1;
+                        return reached >= last || reached != before ? reached >= last : null;
+                    }));
+            if (hasAll == null || hasAll) {
+                return hasAll != null;
             }
-            scheduler.sleep(LIST_POLL);
         }
         return false;
     }
@@ -377,8 +313,7 @@ public final class StreamIndex implements AutoCloseable {
 
     /** Returns the last instance that is indexed; 0 if none is. */
     public long lastIndexed() {
-        IndexTable.Progress indexed = progress;
-        return indexed == null ? 0 : indexed.end().instance() - 1;
+        return ask(any -> true, 0L, (opened, indexed) -> indexed.end().instance() - 1);
     }
 
     /** Returns what selects the values of a filter for one reader. */
@@ -456,9 +391,8 @@ public final class StreamIndex implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
-        thread.unpark();
-        // Another node may open the directory next.
-        var unused = thread.join(Duration.ofSeconds(10));
+        if (follower != null) {
+            follower.close();
+        }
     }
 }

@@ -73,7 +73,8 @@ class KeyIndexTests {
                 Duration.ofDays(1), Scheduler.SYSTEM)) {
             List<Digest> keys = IntStream.range(0, 300).mapToObj(KeyIndexTests::key).toList();
             assertThat(index.find(keys, log.last(), limits)).as("before the index has begun").isNull();
-            until(() -> index.reaches(log.last()));
+            until(() -> index.await(log.last(), Duration.ofSeconds(1)));
+            assertThat(index.find(keys, log.last() + 1, limits)).as("while the index lags").isNull();
             return Objects.requireNonNull(index.find(keys, log.last(), limits));
         }
     }

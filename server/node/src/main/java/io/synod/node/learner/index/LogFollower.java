@@ -1,0 +1,200 @@
+package io.synod.node.learner.index;
+
+import io.synod.logging.Logger;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.runtime.thread.ScheduledThread;
+import io.synod.runtime.thread.Scheduler;
+import io.synod.storage.StoreFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a table on the disk in step with the delivered log. Such a table only repeats what the log has, so it is
+ * deleted and made again whenever it fails or no longer fits. Thread-safe.
+ */
+final class LogFollower<T> implements AutoCloseable {
+
+    /** How a table stands to the log after a step. */
+    enum Step {
+        /** The next step is due at once. */
+        BEHIND,
+        /** The table has all that can be read now. */
+        CURRENT,
+        /** The table must be made again. */
+        OUTDATED
+    }
+
+    /** Code that uses a table or its engine, which stays open meanwhile. */
+    @FunctionalInterface
+    interface Use<A, R extends @Nullable Object> {
+        R apply(A opened) throws IOException;
+    }
+
+    /**
+     * What differs between two kinds of table. Only the follower's task calls the functions.
+     *
+     * @param title names the table in the log file
+     * @param rest the time between two steps of a current table, in which instances gather for one commit
+     * @param retry the pause after a failure that has returned
+     */
+    record Kind<T>(String title, Duration rest, Duration retry, Use<IndexEngine, T> open, Use<T, Step> step) {}
+
+    private static final Logger logger = Logger.of(LogFollower.class);
+    private static final Duration END_MAX = Duration.ofSeconds(10);
+
+    private final Kind<T> kind;
+    private final DeliveredLog log;
+    private final Path directory;
+    private final IndexEngine.Opener opener;
+    private final Scheduler scheduler;
+    private final ScheduledThread task;
+    private final AtomicBoolean started = new AtomicBoolean();
+    /** Is completed and replaced after each step. */
+    private final AtomicReference<CompletableFuture<Boolean>> stepped =
+            new AtomicReference<>(new CompletableFuture<>());
+    /** Readers of the table hold the read lock, and the task holds the write lock to replace the table. */
+    private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+    private @Nullable T table;
+    private volatile boolean isOutdated;
+    private volatile boolean closed;
+
+    // Only the task uses the following fields.
+    private @Nullable IndexEngine engine;
+    private long retryNanos;
+    private boolean hasFailedBefore;
+
+    LogFollower(Kind<T> kind, DeliveredLog log, Path directory, IndexEngine.Opener opener, Scheduler scheduler) {
+        this.kind = kind;
+        this.log = log;
+        this.directory = directory;
+        this.opener = opener;
+        this.scheduler = scheduler;
+        this.retryNanos = scheduler.nanoTime();
+        this.task = scheduler.newTask("paxos-" + directory.getFileName(), this::run);
+    }
+
+    /** Returns whether this process or an earlier one has begun the table. */
+    boolean exists() {
+        return started.get() || Files.exists(directory);
+    }
+
+    /** Has the log followed from now on. The call does not wait. */
+    void start() {
+        if (!started.get() && !closed && !started.getAndSet(true)) {
+            task.start();
+        }
+    }
+
+    /** Has the table made again. It answers no question meanwhile. */
+    void rebuild() {
+        isOutdated = true;
+    }
+
+    /** Returns the table's answer, or the other value if there is no usable table. The question must not wait. */
+    <R extends @Nullable Object> R ask(R otherwise, Use<T, R> question) {
+        lock.readLock().lock();
+        try {
+            return table == null || isOutdated ? otherwise : question.apply(table);
+        } catch (IOException e) {
+            logger.warn("The {} cannot be read, and is made again: {}", kind.title, e.toString());
+            rebuild();
+            return otherwise;
+        } finally {
+            lock.readLock().unlock();
+        }
+    }
+
+    /** Asks now and after each step, and returns the first answer that is not null; null if none comes in time. */
+    <R> @Nullable R await(Duration timeout, Supplier<@Nullable R> question) throws InterruptedException {
+        start();
+        long endNanos = scheduler.nanoTime() + timeout.toNanos();
+        for (boolean isFirst = true;; isFirst = false) {
+            CompletableFuture<Boolean> next = Objects.requireNonNull(stepped.get());
+            R answer = question.get();
+            long leftNanos = endNanos - scheduler.nanoTime();
+            if (answer != null || closed || leftNanos <= 0) {
+                return answer;
+            }
+            if (isFirst) {
+                task.unpark();
+            }
+            var unused = scheduler.awaitDone(next, leftNanos);
+        }
+    }
+
+    private long run() {
+        try {
+            if (closed) {
+                closeTable();
+                return Scheduler.END;
+            }
+            boolean isDue = scheduler.nanoTime() - retryNanos >= 0 && log.logId().isKnown();
+            return isDue && step() != Step.CURRENT ? 0 : kind.rest.toNanos();
+        } catch (IOException | RuntimeException e) {
+            // Rebuilding cures a damaged file. A failure that returns has another cause, such as a full disk.
+            Duration pause = hasFailedBefore ? kind.retry : Duration.ZERO;
+            logger.warn("The {} in {} has failed, and is made again in {} s: {}", kind.title, directory,
+                    pause.toSeconds(), e.toString());
+            rebuild();
+            closeTable();
+            retryNanos = scheduler.nanoTime() + pause.toNanos();
+            hasFailedBefore = true;
+            return pause.toNanos();
+        } finally {
+            stepped.getAndSet(new CompletableFuture<>()).complete(true);
+        }
+    }
+
+    private Step step() throws IOException {
+        if (isOutdated) {
+            closeTable();
+            StoreFiles.deleteTree(directory);
+            isOutdated = false;
+        }
+        T opened = table;
+        if (opened == null) {
+            engine = opener.open(directory);
+            opened = kind.open.apply(engine);
+            publish(opened);
+        }
+        Step step = kind.step.apply(opened);
+        if (step == Step.OUTDATED) {
+            rebuild();
+        }
+        return step;
+    }
+
+    private void publish(@Nullable T opened) {
+        lock.writeLock().lock();
+        try {
+            table = opened;
+        } finally {
+            lock.writeLock().unlock();
+        }
+    }
+
+    private void closeTable() {
+        publish(null);
+        if (engine != null) {
+            engine.close();
+            engine = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        task.unpark();
+        // Another node may open the directory next.
+        var unused = task.join(END_MAX);
+    }
+}

@@ -1,0 +1,54 @@
+package io.synod.simulation.learner;
+
+import io.synod.learner.session.SessionTable;
+import io.synod.node.learner.LearnerPart;
+import io.synod.node.learner.index.KeyIndex;
+import io.synod.protocol.Digest;
+import io.synod.protocol.stream.KeyOriginal;
+import io.synod.simulation.failure.Checks;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Demands that a learner's index of keys has each key that the log's table has forgotten (rule U6). */
+final class KeyIndexCheck {
+
+    private final LearnerPart part;
+    private final Checks checks;
+    /** The instance of each key that the table has had at some check. */
+    private final Map<Digest, Long> seen = new LinkedHashMap<>();
+    private long checkedAt;
+
+    KeyIndexCheck(LearnerPart part, Checks checks) {
+        this.checks = checks;
+        this.part = part;
+    }
+
+    /** Keys go with their instances, so only a learner with the whole log is asked. */
+    void check(boolean hasHoles) {
+        KeyIndex index = Objects.requireNonNull(part.keys().index());
+        long last = part.log().last();
+        if (last == checkedAt || last != part.role().delivered() || part.log().first() > 1 || hasHoles) {
+            return;
+        }
+        checkedAt = last;
+        SessionTable table = part.role().logState().sessions();
+        Map<Digest, Long> forgotten = new LinkedHashMap<>(seen);
+        table.keys().all().forEach(known -> {
+            forgotten.remove(known.key);
+            if (!known.value.equals(Digest.NONE)) {
+                seen.put(known.key, known.instance);
+            }
+        });
+        Map<Digest, KeyOriginal> found = index.find(List.copyOf(forgotten.keySet()), last, table.limits());
+        if (found != null) {
+            forgotten.forEach((key, instance) -> {
+                KeyOriginal original = found.get(key);
+                checks.that(original != null && original.instance() >= instance, "U6",
+                        "the index of learner %d lacks a key of instance %d", part.role().id(), instance);
+                seen.remove(key);
+            });
+        }
+    }
+}
