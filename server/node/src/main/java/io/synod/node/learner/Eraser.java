@@ -13,12 +13,13 @@ import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.UnfinishedErasures;
 import io.synod.node.learner.repair.ErasureWalk;
+import io.synod.node.learner.repair.Maintenance.Job;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.policy.erasure.ErasurePass;
 import io.synod.node.policy.erasure.Erasures;
+import io.synod.node.policy.repair.MaintenanceQueue.Lane;
 import io.synod.runtime.loop.Loop;
-import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,11 +28,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an {@link ErasurePass} over a learner's memory and files while erasures are unfinished (rules E3 and E6). Its
- * thread starts with an erasure, and ends when nothing is left to do. Thread-safe.
+ * Runs an {@link ErasurePass} over a learner's memory and files while erasures are unfinished (rules E3 and E6).
+ * Thread-safe.
  */
 final class Eraser implements AutoCloseable {
 
@@ -62,10 +62,9 @@ final class Eraser implements AutoCloseable {
     private final LearnerRepairs repairs;
     private final ErasureWalk walk;
 
-    private @Nullable ScheduledThread thread;
-    private boolean isRunning;
+    private final Job job = new Job("paxos-eraser", Lane.STORE, this::run);
 
-    // Only the eraser's thread uses the following fields.
+    // Only the job uses the following fields.
 
     /** The snapshots that are known to have no value of any stream. They are not read again. */
     private final Set<Long> withoutValues = new HashSet<>();
@@ -93,54 +92,38 @@ final class Eraser implements AutoCloseable {
     }
 
     /** Goes on with the erasures that an earlier process has left, and with all later ones. */
-    synchronized void start() {
-        isRunning = true;
+    void start() {
         unfinished.whenBegun(this::wake);
-        wake();
+        if (hasWork() || repairs.erasedInRemnants() < log.erasedThrough()) {
+            wake();
+        }
     }
 
-    private synchronized void wake() {
-        if (isRunning && thread == null && (hasWork() || repairs.erasedInRemnants() < log.erasedThrough())) {
-            thread = scheduler.start("paxos-eraser", this::run);
-        }
+    private void wake() {
+        var unused = repairs.maintenance().request(job);
     }
 
     private boolean hasWork() {
         return unfinished.first() != Long.MAX_VALUE;
     }
 
-    private synchronized boolean goesOn(boolean isDone) {
-        if (isDone && !hasWork()) {
-            thread = null;
+    private Duration run() throws InterruptedException {
+        long begunNanos = scheduler.nanoTime();
+        if (!step() || hasWork()) {
+            wake();
         }
-        return isRunning && thread != null;
-    }
-
-    private synchronized boolean isRunning() {
-        return isRunning;
-    }
-
-    private void run() {
-        try {
-            for (boolean isDone = false; goesOn(isDone);) {
-                long begunNanos = scheduler.nanoTime();
-                isDone = step();
-                // Frequent erasures take at most half of a processor, unless one pass takes very long.
-                long tookNanos = scheduler.nanoTime() - begunNanos;
-                scheduler.sleep(Duration.ofNanos(isFailureTold
-                        ? Math.max(tookNanos, RETRY.toNanos())
-                        : Math.clamp(tookNanos, REST_MIN.toNanos(), REST_MAX.toNanos())));
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        // Frequent erasures take at most half of a processor, unless one pass takes very long.
+        long tookNanos = scheduler.nanoTime() - begunNanos;
+        return Duration.ofNanos(isFailureTold
+                ? Math.max(tookNanos, RETRY.toNanos())
+                : Math.clamp(tookNanos, REST_MIN.toNanos(), REST_MAX.toNanos()));
     }
 
     /** Returns whether the learner has been told that the erasures of all passes so far are finished here. */
     private boolean step() throws InterruptedException {
         try {
             if (hasWork()) {
-                lastErased = Math.max(lastErased, repairs.lock().withLock(this::pass));
+                lastErased = Math.max(lastErased, pass());
             }
             // A purge makes a remnant of a file that has come back.
             repairs.openRemnants();
@@ -152,7 +135,7 @@ final class Eraser implements AutoCloseable {
             isFailureTold = false;
             return through >= lastErased && inRemnants == Long.MAX_VALUE;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            if (!isFailureTold && isRunning()) {
+            if (!isFailureTold && !repairs.maintenance().isClosed()) {
                 logger.error("An erasure is not finished here. No reader gets its values, and the learner tries"
                         + " again: {}", e.toString());
             }
@@ -257,15 +240,6 @@ final class Eraser implements AutoCloseable {
 
     @Override
     public void close() {
-        ScheduledThread running;
-        synchronized (this) {
-            isRunning = false;
-            running = thread;
-        }
-        if (running != null) {
-            running.interrupt();
-            running.awaitEnd();
-        }
         try {
             // A restore may replace the store next, and takes the unfinished erasures from the record.
             record.save();

@@ -44,6 +44,7 @@ import io.synod.node.learner.peer.PeerMembership;
 import io.synod.node.learner.peer.PeerSeals;
 import io.synod.node.learner.peer.PeerServer;
 import io.synod.node.learner.repair.ErasureWalk;
+import io.synod.node.learner.repair.Maintenance;
 import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.repair.MissingErasures;
 import io.synod.node.learner.repair.MissingFailures;
@@ -99,7 +100,7 @@ public final class LearnerPart implements RolePart {
     private final Repairer repairer;
     private final LearnerRepairs repairs;
     private final RetentionCalls retentionCalls;
-    private final ObjectKeeper objects;
+    private final Maintenance maintenance;
     private final OriginKeeper origins;
     private final ReadIndexes readIndexes;
     private final Relays relays;
@@ -153,15 +154,16 @@ public final class LearnerPart implements RolePart {
         if (fetcher != null) {
             role.checkpointsSettled(0);
         }
-        this.objects = new ObjectKeeper(platform.machines().objectKeeping(), log, store, checkpoints, fetcher,
-                configuration.tailBytesMax(), scheduler);
+        this.maintenance = new Maintenance(scheduler);
+        ObjectKeeper objects = new ObjectKeeper(platform.machines().objectKeeping(), log, store, checkpoints, fetcher,
+                configuration.tailBytesMax(), maintenance);
         this.readIndexes = new ReadIndexes(role, loop, log, scheduler);
         this.relays = new Relays(role.relay(), loop, scheduler);
         this.index = new StreamIndex(log,
                 configuration.isDurable() ? configuration.directory().resolve(StreamIndex.DIRECTORY) : null,
                 platform.indexEngine(), scheduler);
         log.selectBy(index::select);
-        this.origins = new OriginKeeper(log, configuration, scheduler);
+        this.origins = new OriginKeeper(log, configuration, maintenance, scheduler);
         this.erasureRecord = new KeptErasures(configuration.isDurable() ? configuration.directory() : null,
                 log.logId(), configuration.continuation(), store.stored(), role.logState().lastErasure());
         log.erasures().recover(role.logState().lastErasure());
@@ -247,7 +249,7 @@ public final class LearnerPart implements RolePart {
                         () -> host.memberships().get().newest().learners().stream().map(Member::id).toList());
         return new LearnerRepairs(repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
                 store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
-                scheduler()));
+                scheduler()), maintenance);
     }
 
     private KeyLookup openKeys(LearnerServiceSettings configuration, LearnerPlatform platform) {
@@ -535,10 +537,9 @@ public final class LearnerPart implements RolePart {
         }
         leaseSender.stop();
         inherited.stop();
+        maintenance.close();
         eraser.close();
         checkpointCalls.close();
-        objects.close();
-        origins.close();
         keys.close();
         index.close();
         diskWatch.close();

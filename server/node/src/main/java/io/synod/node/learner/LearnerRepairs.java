@@ -9,7 +9,7 @@ import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.repair.DamageCheck;
 import io.synod.node.learner.repair.ErasureWalk;
 import io.synod.node.learner.repair.Inspection;
-import io.synod.node.learner.repair.MaintenanceLock;
+import io.synod.node.learner.repair.Maintenance;
 import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.repair.PeerHoldings;
@@ -37,7 +37,7 @@ public final class LearnerRepairs {
 
     private final Repairer repairer;
     private final PeerHoldings holdings;
-    private final MaintenanceLock lock;
+    private final Maintenance maintenance;
     private final ErasureWalk walk;
     private @Nullable MissingInstances instances;
     private @Nullable Scrubber scrubber;
@@ -45,11 +45,11 @@ public final class LearnerRepairs {
     private InstanceRanges holes = InstanceRanges.NONE;
     private final AtomicReference<InstanceRanges> found = new AtomicReference<>(InstanceRanges.NONE);
 
-    LearnerRepairs(Repairer repairer, PeerHoldings holdings, ErasureWalk walk) {
+    LearnerRepairs(Repairer repairer, PeerHoldings holdings, ErasureWalk walk, Maintenance maintenance) {
         this.repairer = repairer;
         this.holdings = holdings;
         this.walk = walk;
-        this.lock = new MaintenanceLock(walk.scheduler());
+        this.maintenance = maintenance;
         repairer.add(holdings);
     }
 
@@ -58,18 +58,18 @@ public final class LearnerRepairs {
             CatchUpClient catchUp) throws IOException {
         DurableLearnerStore store = Objects.requireNonNull(storage.retention()).store();
         LearnerServiceSettings settings = storage.configuration();
-        repairer.add(new DamageCheck(store.healing(), lock, () -> {
+        repairer.add(new DamageCheck(store.healing(), maintenance, () -> {
             // If the loop has no room now, the next attempt asks again.
             var unused = walk.loop().execute(walk.learner()::takeSnapshot);
         }));
-        instances = new MissingInstances(settings.directory(), walk, lock, holdings, peers, catchUp,
+        instances = new MissingInstances(settings.directory(), walk, maintenance, holdings, peers, catchUp,
                 directory -> StoreCopy.open(directory, store.engine(), walk.log().logId(), settings.continuation()),
                 () -> retention.knowsLimits() && walk.log().isMember()
                         && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
         instances.openRemnants();
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(), store, checkpoints,
-                walk.record(), lock, repairer, walk.scheduler());
+                walk.record(), maintenance, repairer, walk.scheduler());
         repairer.add(scrubber);
     }
 
@@ -99,7 +99,7 @@ public final class LearnerRepairs {
 
     Inspection inspection(LearnerStorage storage, Checkpoints checkpoints, @Nullable MissingCheckpoints fetcher) {
         return scrubber == null ? Inspection.NONE : new StoreInspection(Objects.requireNonNull(storage.retention()),
-                Objects.requireNonNull(checkpoints.store()), lock, holdings, scrubber, fetcher, walk.scheduler());
+                Objects.requireNonNull(checkpoints.store()), maintenance, holdings, scrubber, fetcher, walk.scheduler());
     }
 
     /** Returns what this learner and the others hold. */
@@ -131,8 +131,8 @@ public final class LearnerRepairs {
         repairer.hurry(Subject.INSTANCES);
     }
 
-    MaintenanceLock lock() {
-        return lock;
+    Maintenance maintenance() {
+        return maintenance;
     }
 
     ErasureWalk walk() {

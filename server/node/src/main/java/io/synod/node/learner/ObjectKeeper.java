@@ -8,24 +8,26 @@ import io.synod.node.learner.call.PositionStates;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.repair.Maintenance;
+import io.synod.node.learner.repair.Maintenance.Job;
 import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.policy.repair.MaintenanceQueue.Lane;
 import io.synod.node.policy.retention.KeepingEffect;
 import io.synod.node.policy.retention.ObjectBase;
 import io.synod.node.policy.retention.ObjectKeeping;
 import io.synod.node.policy.retention.ObjectTails;
-import io.synod.runtime.thread.ScheduledThread;
-import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a learner's {@link ObjectKeeping} (rule O1). The store's thread asks how far it may cut the log, and a thread
- * that ends when there is nothing left to do carries out the tasks. Thread-safe.
+ * Runs a learner's {@link ObjectKeeping} (rule O1). The store's thread asks how far it may cut the log, and a job
+ * carries out the tasks. Thread-safe.
  */
-final class ObjectKeeper implements AutoCloseable {
+final class ObjectKeeper {
 
     private static final Logger logger = Logger.of(ObjectKeeper.class);
 
@@ -35,19 +37,17 @@ final class ObjectKeeper implements AutoCloseable {
     private final Checkpoints checkpoints;
     private final @Nullable MissingCheckpoints fetcher;
     private final long bytesMax;
-    private final Scheduler scheduler;
-    private @Nullable ScheduledThread thread;
-    private volatile boolean closed;
+    private final Maintenance maintenance;
 
     /**
      * @param fetcher takes checkpoints from the other learners; null if this learner calls none
      * @param bytesMax how many bytes of values are gathered before they go to the checkpoints
      */
     ObjectKeeper(ObjectKeeping keeping, DeliveredLog log, LearnerStore store, Checkpoints checkpoints,
-            @Nullable MissingCheckpoints fetcher, long bytesMax, Scheduler scheduler) {
+            @Nullable MissingCheckpoints fetcher, long bytesMax, Maintenance maintenance) {
         this.keeping = keeping;
         this.bytesMax = bytesMax;
-        this.scheduler = scheduler;
+        this.maintenance = maintenance;
         this.fetcher = fetcher;
         this.log = log;
         this.store = store;
@@ -58,8 +58,8 @@ final class ObjectKeeper implements AutoCloseable {
     synchronized long allowCut(long wanted) {
         ObjectKeeping.Allowance allowance = keeping.onCutWanted(wanted, holdings());
         KeepingEffect task = allowance.task();
-        if (task != null && !closed) {
-            thread = scheduler.start("paxos-objects", () -> run(task));
+        if (task != null) {
+            var unused = maintenance.request(new Job("paxos-objects", Lane.OBJECTS, () -> run(task)));
         }
         return allowance.through();
     }
@@ -72,10 +72,10 @@ final class ObjectKeeper implements AutoCloseable {
                 all.stream().map(one -> new ObjectBase(one.name(), one.instance())).toList());
     }
 
-    private void run(KeepingEffect first) {
+    private Duration run(KeepingEffect first) throws InterruptedException {
         KeepingEffect task = first;
         try {
-            while (task != null && !closed) {
+            while (task != null && !maintenance.isClosed()) {
                 switch (task) {
                     case KeepingEffect.Refresh(List<String> names) -> refresh(names);
                     case KeepingEffect.Append(List<ObjectBase> bases, long last) -> append(bases, last);
@@ -84,10 +84,8 @@ final class ObjectKeeper implements AutoCloseable {
                     task = keeping.onDone(holdings());
                 }
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
-            if (!closed) {
+            if (!maintenance.isClosed()) {
                 logger.warn("The values of replicated objects could not be appended to their checkpoints, so the log is"
                         + " kept beyond paxos.learner.retention until that succeeds: {}", e.toString());
             }
@@ -98,6 +96,7 @@ final class ObjectKeeper implements AutoCloseable {
                 }
             }
         }
+        return Duration.ZERO;
     }
 
     private void refresh(List<String> names) throws InterruptedException {
@@ -110,7 +109,7 @@ final class ObjectKeeper implements AutoCloseable {
     private void append(List<ObjectBase> bases, long last) throws IOException {
         ObjectTails tails = new ObjectTails(bases);
         while (tails.last() < last && !tails.isFull(bytesMax)) {
-            if (closed) {
+            if (maintenance.isClosed()) {
                 return;
             }
             Delivered delivered = Objects.requireNonNull(log.get(tails.last() + 1), "a stored instance is delivered");
@@ -121,21 +120,9 @@ final class ObjectKeeper implements AutoCloseable {
                 ? new PositionStates(log, store, kept).at(tails.last())
                 : LearnerSnapshot.bare(tails.last(), log.logId());
         for (ObjectTails.Tail tail : tails.tails()) {
-            if (!closed) {
+            if (!maintenance.isClosed()) {
                 kept.append(tail, state);
             }
-        }
-    }
-
-    @Override
-    public void close() {
-        ScheduledThread running;
-        synchronized (this) {
-            closed = true;
-            running = thread;
-        }
-        if (running != null) {
-            running.awaitEnd();
         }
     }
 }

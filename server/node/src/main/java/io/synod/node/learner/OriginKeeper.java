@@ -5,35 +5,40 @@ import io.synod.logging.Logger;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.StreamOrigins;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.repair.Maintenance;
+import io.synod.node.learner.repair.Maintenance.Job;
 import io.synod.node.learner.storage.OriginsFile;
+import io.synod.node.policy.repair.MaintenanceQueue.Lane;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.membership.Continuation;
-import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Has a learner's {@link StreamOrigins} cover each instance, and stores them, before retention drops that instance
  * (rule T10). The origins usually follow the deliveries. They stay behind after a restart or when their table is full,
- * and a thread then reads the instances again. Thread-safe.
+ * and a job then reads the instances again. Thread-safe.
  */
-final class OriginKeeper implements AutoCloseable {
+final class OriginKeeper {
 
     private static final Logger logger = Logger.of(OriginKeeper.class);
 
     /** The store's thread waits so long for the origins. After that, the rest of the cut is left to a later commit. */
     private static final Duration WAIT = Duration.ofSeconds(1);
 
-    /** The thread reads so much beyond a cut, so that the file need not be written for each cut. */
+    /** The job reads so much beyond a cut, so that the file need not be written for each cut. */
     private static final long AHEAD_BYTES = 64L << 20;
 
     private final DeliveredLog log;
     private final StreamOrigins origins;
     /** Is null for a learner in memory, whose origins note each instance at its delivery. */
     private final @Nullable OriginsFile file;
+    private final Maintenance maintenance;
     private final Scheduler scheduler;
+    private final Job job = new Job("paxos-origins", Lane.ORIGINS, this::run);
 
     /** The last instance that retention wants to drop. */
     private volatile long due;
@@ -41,14 +46,12 @@ final class OriginKeeper implements AutoCloseable {
     private volatile long asked;
     /** The last instance that may be dropped. */
     private volatile long saved;
-    private volatile boolean closed;
-    private volatile @Nullable ScheduledThread thread;
-    private boolean isRunning;
-    private boolean hasWork;
+    /** Only the job uses this field. */
     private boolean failureTold;
 
     /** Loads the origins of a log that has delivered nothing in this process. */
-    OriginKeeper(DeliveredLog log, LearnerServiceSettings configuration, Scheduler scheduler) {
+    OriginKeeper(DeliveredLog log, LearnerServiceSettings configuration, Maintenance maintenance, Scheduler scheduler) {
+        this.maintenance = maintenance;
         this.log = log;
         this.origins = log.origins();
         this.file = configuration.isDurable() ? new OriginsFile(configuration.directory()) : null;
@@ -82,12 +85,12 @@ final class OriginKeeper implements AutoCloseable {
 
     /** Returns the instance up to which the log may be dropped now, if retention would drop it up to another. */
     long allowCut(long wanted) {
-        if (wanted > saved) {
+        if (wanted > saved && file != null) {
             due = wanted;
-            save();
-            ScheduledThread running = thread;
-            if (running != null) {
-                var unused = running.join(WAIT);
+            try {
+                var unused = scheduler.awaitDone(maintenance.request(job), WAIT.toNanos());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
             }
         }
         return Math.min(wanted, saved);
@@ -102,55 +105,45 @@ final class OriginKeeper implements AutoCloseable {
     }
 
     /** Has the origins stored soon. */
-    synchronized void save() {
-        OriginsFile target = file;
-        hasWork = true;
-        if (target != null && !isRunning && !closed) {
-            isRunning = true;
-            thread = scheduler.start("paxos-origins", () -> run(target));
+    void save() {
+        if (file != null) {
+            var unused = maintenance.request(job);
         }
     }
 
-    private synchronized boolean takeWork() {
-        isRunning = hasWork && !closed;
-        hasWork = false;
-        return isRunning;
-    }
-
-    private void run(OriginsFile target) {
-        while (takeWork()) {
-            try {
-                readOn();
-            } catch (ProblemException e) {
-                logger.warn("Retention waits until the log can be read again: {}", e.toString());
-            }
-            long through = origins.through();
-            try {
-                if (!closed) {
-                    byte[] bytes = origins.toBytes();
-                    target.write(log.logId(), bytes);
-                    failureTold = false;
-                    saved = through;
-                }
-            } catch (IOException e) {
-                if (!failureTold) {
-                    logger.warn("{} cannot be written. After a restart, this learner may have to ask the others which"
-                            + " streams have lost values: {}", target.path(), e.toString());
-                }
-                failureTold = true;
-                // The disk may be full, and only the cut makes room. The next cut tries again.
-                saved = Math.max(saved, Math.min(through, due));
-            }
+    private Duration run() {
+        OriginsFile target = Objects.requireNonNull(file);
+        try {
+            readOn();
+        } catch (ProblemException e) {
+            logger.warn("Retention waits until the log can be read again: {}", e.toString());
         }
+        long through = origins.through();
+        try {
+            if (!maintenance.isClosed()) {
+                target.write(log.logId(), origins.toBytes());
+                failureTold = false;
+                saved = through;
+            }
+        } catch (IOException e) {
+            if (!failureTold) {
+                logger.warn("{} cannot be written. After a restart, this learner may have to ask the others which"
+                        + " streams have lost values: {}", target.path(), e.toString());
+            }
+            failureTold = true;
+            // The disk may be full, and only the cut makes room. The next cut tries again.
+            saved = Math.max(saved, Math.min(through, due));
+        }
+        return Duration.ZERO;
     }
 
     private void readOn() {
         long aheadBytes = 0;
         for (long next = origins.through() + 1; next <= log.last() && aheadBytes < AHEAD_BYTES
-                && !closed; next = origins.through() + 1) {
+                && !maintenance.isClosed(); next = origins.through() + 1) {
             boolean isDue = next <= due;
             Delivered delivered = readOrNull(next);
-            if (delivered == null && isDue && !closed) {
+            if (delivered == null && isDue && !maintenance.isClosed()) {
                 origins.skip(next);
             } else if (delivered == null || !origins.note(delivered, isDue)) {
                 return;
@@ -165,18 +158,6 @@ final class OriginKeeper implements AutoCloseable {
             return log.unmasked(instance);
         } catch (RecordDamagedException e) {
             return null;
-        }
-    }
-
-    @Override
-    public void close() {
-        ScheduledThread running;
-        synchronized (this) {
-            closed = true;
-            running = thread;
-        }
-        if (running != null) {
-            running.awaitEnd();
         }
     }
 }

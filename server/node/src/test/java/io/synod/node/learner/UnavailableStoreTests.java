@@ -14,6 +14,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
+import io.synod.node.learner.repair.Maintenance;
 import io.synod.node.learner.repair.MissingErasures;
 import io.synod.node.learner.repair.Repairer;
 import io.synod.node.learner.storage.KeptErasures;
@@ -52,7 +53,8 @@ class UnavailableStoreTests {
         when(settings.isDurable()).thenReturn(true);
         when(settings.directory()).thenReturn(directory);
 
-        try (OriginKeeper keeper = new OriginKeeper(log, settings, Scheduler.SYSTEM)) {
+        try (Maintenance maintenance = new Maintenance(Scheduler.SYSTEM)) {
+            OriginKeeper keeper = new OriginKeeper(log, settings, maintenance, Scheduler.SYSTEM);
             await().atMost(WAIT).until(() -> keeper.allowCut(1) == 1);
         }
 

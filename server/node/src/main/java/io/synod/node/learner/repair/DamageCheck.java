@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param takeSnapshot asks the learner for a snapshot, and does not wait
  */
-public record DamageCheck(StoreHealing store, MaintenanceLock lock, Runnable takeSnapshot) implements Need {
+public record DamageCheck(StoreHealing store, Maintenance maintenance, Runnable takeSnapshot) implements Need {
 
     @Override
     public Subject subject() {
@@ -33,10 +33,10 @@ public record DamageCheck(StoreHealing store, MaintenanceLock lock, Runnable tak
         }
         for (InstanceRanges open = store.unexamined(); !open.isEmpty();) {
             long instance = open.first();
-            open = store.unexamined().above(lock.withLock(() -> store.check(instance)).covered().last());
+            open = store.unexamined().above(maintenance.call(() -> store.check(instance)).covered().last());
         }
         if (store.isSnapshotDoubted()) {
-            var unused = lock.withLock(store::checkOtherFiles);
+            var unused = maintenance.call(store::checkOtherFiles);
         }
         return false;
     }

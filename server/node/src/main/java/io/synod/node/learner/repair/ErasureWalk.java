@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a learner's log for an {@link ErasurePass}, and takes erased values out of instances that come from another
- * store (rule E12). Only the thread that has the {@link MaintenanceLock} may call it.
+ * store (rule E12). Only a job of {@link Maintenance} in the store's lane may call it.
  *
  * @param healing null for a learner in memory
  * @param census supplies the copies among the members
@@ -81,7 +81,7 @@ public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIn
      * @throws IOException if some of those erasures are not known
      */
     List<Delivered> cleaned(LogPart part) throws IOException, InterruptedException {
-        // An erasure that is delivered later gets a pass of its own, which needs the lock.
+        // An erasure that is delivered later gets a pass of its own, which follows this job.
         if (!log.erasures().hasAnyFrom(part.erasedThrough() + 1)) {
             return part.instances();
         }

@@ -27,21 +27,21 @@ final class Healer {
     private static final Logger logger = Logger.of(Healer.class);
 
     private final StoreHealing store;
-    private final MaintenanceLock lock;
+    private final Maintenance maintenance;
     private final ErasureWalk erasures;
     private final PeerHoldings holdings;
     private final BooleanSupplier mayGrow;
     private final LearnerSettings.Storing storing;
     private final AtomicLong instances = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
-    /** Only the thread that has the lock uses it. */
+    /** Only the job that fills the store uses it. */
     private final ProgressLog growing;
 
     /** @param mayGrow says whether the learner knows its limits, and has room for earlier instances */
-    Healer(StoreHealing store, MaintenanceLock lock, ErasureWalk erasures, PeerHoldings holdings,
+    Healer(StoreHealing store, Maintenance maintenance, ErasureWalk erasures, PeerHoldings holdings,
             BooleanSupplier mayGrow) {
         this.store = store;
-        this.lock = lock;
+        this.maintenance = maintenance;
         this.erasures = erasures;
         this.holdings = holdings;
         this.mayGrow = mayGrow;
@@ -73,7 +73,7 @@ final class Healer {
     boolean take(HealingStep step, String name, Source source) throws IOException, InterruptedException {
         LogPart part = step.isHole() ? new LogPart(List.of(), 0) : source.read(step.range(), storing.snapshotBytes());
         bytes.addAndGet(part.bytes());
-        return lock.withLock(() -> {
+        return maintenance.call(() -> {
             boolean isEarlier = step.range().last() < holdings.own().first();
             if (isEarlier) {
                 erasures.index().onGrowing();
@@ -92,7 +92,7 @@ final class Healer {
 
     /** Returns whether the store has some instances. It reads them, since it may have damage that nobody has met. */
     boolean isVerified(InstanceRanges wanted) throws IOException, InterruptedException {
-        return holds(wanted) && lock.withLock(() -> {
+        return holds(wanted) && maintenance.call(() -> {
             for (InstanceRanges open = wanted; !open.isEmpty() && holds(wanted);) {
                 open = open.above(store.check(open.first()).covered().last());
             }

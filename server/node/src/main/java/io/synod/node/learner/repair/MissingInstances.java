@@ -70,7 +70,7 @@ public final class MissingInstances implements Need {
      * @param data the learner's data directory
      * @param mayGrow says whether the learner knows its limits, and has room for earlier instances
      */
-    public MissingInstances(Path data, ErasureWalk learner, MaintenanceLock lock, PeerHoldings holdings,
+    public MissingInstances(Path data, ErasureWalk learner, Maintenance maintenance, PeerHoldings holdings,
             PeerCalls calls, CatchUpClient catchUp, Opener opener, BooleanSupplier mayGrow) {
         this.data = data;
         this.store = Objects.requireNonNull(learner.healing());
@@ -80,7 +80,7 @@ public final class MissingInstances implements Need {
         this.calls = calls;
         this.catchUp = catchUp;
         this.opener = opener;
-        this.healer = new Healer(store, lock, learner, holdings, mayGrow);
+        this.healer = new Healer(store, maintenance, learner, holdings, mayGrow);
     }
 
     /** Opens those remnants in the learner's data directory that are not open yet. */

@@ -34,7 +34,7 @@ public final class Scrubber implements Need {
     private final DurableLearnerStore store;
     private final CheckpointStore checkpoints;
     private final KeptErasures erasures;
-    private final MaintenanceLock lock;
+    private final Maintenance maintenance;
     private final Repairer repairer;
     private final Scheduler scheduler;
     private final Path note;
@@ -48,11 +48,11 @@ public final class Scrubber implements Need {
 
     /** @param directory the learner's data directory */
     public Scrubber(Scrub.Pace pace, Path directory, DurableLearnerStore store, CheckpointStore checkpoints,
-            KeptErasures erasures, MaintenanceLock lock, Repairer repairer, Scheduler scheduler) {
+            KeptErasures erasures, Maintenance maintenance, Repairer repairer, Scheduler scheduler) {
         this.store = store;
         this.checkpoints = checkpoints;
         this.erasures = erasures;
-        this.lock = lock;
+        this.maintenance = maintenance;
         this.repairer = repairer;
         this.scheduler = scheduler;
         this.note = noteIn(directory);
@@ -121,10 +121,10 @@ public final class Scrubber implements Need {
         long instance = begin();
         if (instance > 0) {
             unread = null;
-            LogTable.Checked checked = lock.withLock(() -> store.healing().check(instance));
+            LogTable.Checked checked = maintenance.call(() -> store.healing().check(instance));
             onRead(checked.covered().last(), checked.bytes());
         } else if (unread == null) {
-            onRead(0, lock.withLock(store.healing()::checkOtherFiles) + erasures.check());
+            onRead(0, maintenance.call(store.healing()::checkOtherFiles) + erasures.check());
             unread = new ArrayDeque<>(checkpoints.all());
         } else if (!unread.isEmpty()) {
             onRead(0, checkpoints.check(unread.remove()));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fetcher null if the learner calls no peers
  */
-public record StoreInspection(KeptRetention.Storage storage, CheckpointStore checkpoints, MaintenanceLock lock,
+public record StoreInspection(KeptRetention.Storage storage, CheckpointStore checkpoints, Maintenance maintenance,
         PeerHoldings holdings, Scrubber scrubber, @Nullable MissingCheckpoints fetcher, Scheduler scheduler)
         implements Inspection {
 
@@ -38,10 +38,10 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         long last = store.stored();
         for (long next = store.first(); next <= last;) {
             long instance = next;
-            next = Math.max(lock.withLock(() -> store.healing().check(instance)).covered().last() + 1, store.first());
+            next = Math.max(maintenance.call(() -> store.healing().check(instance)).covered().last() + 1, store.first());
             progress.report("Has checked the store up to instance {} of {}", instance, last);
         }
-        var unusedBytes = lock.withLock(store.healing()::checkOtherFiles);
+        var unusedBytes = maintenance.call(store.healing()::checkOtherFiles);
         for (Checkpoint checkpoint : checkpoints.all()) {
             var unused = checkpoints.check(checkpoint);
         }
@@ -66,7 +66,7 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         while (isHealing() && scheduler.nanoTime() - endNanos < 0) {
             scheduler.sleep(POLL);
         }
-        InstanceRanges holes = store.damage() == null ? InstanceRanges.NONE : lock.withLock(store.healing()::mendHoles);
+        InstanceRanges holes = store.damage() == null ? InstanceRanges.NONE : maintenance.call(store.healing()::mendHoles);
         if (!holes.isEmpty() && store.snapshots().stream().allMatch(snapshot -> snapshot < holes.last())) {
             throw new IOException("this learner cannot read " + holes.inWords() + ", and has no later snapshot yet");
         }

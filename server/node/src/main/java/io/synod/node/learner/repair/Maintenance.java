@@ -1,0 +1,135 @@
+package io.synod.node.learner.repair;
+
+import io.synod.logging.Logger;
+import io.synod.node.policy.repair.MaintenanceQueue;
+import io.synod.node.policy.repair.MaintenanceQueue.Lane;
+import io.synod.runtime.thread.ScheduledThread;
+import io.synod.runtime.thread.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+
+/** Runs the jobs of a learner's {@link MaintenanceQueue}, each on a worker. Thread-safe. */
+public final class Maintenance implements AutoCloseable {
+
+    /** One run of a job. */
+    @FunctionalInterface
+    public interface Work<T> {
+        T run() throws IOException, InterruptedException;
+    }
+
+    /**
+     * Work that is done whenever somebody asks for it.
+     *
+     * @param work returns for how long the job rests afterwards
+     */
+    public record Job(String name, Lane lane, Work<Duration> work) {}
+
+    private static final Logger logger = Logger.of(Maintenance.class);
+
+    private final Scheduler scheduler;
+    // This object's monitor guards the following fields.
+    private final MaintenanceQueue<Job> queue = new MaintenanceQueue<>();
+    /** The end of the next run of each job that waits. */
+    private final Map<Job, CompletableFuture<Boolean>> requested = new LinkedHashMap<>();
+    private final Map<Job, ScheduledThread> workers = new LinkedHashMap<>();
+    private boolean isClosed;
+
+    public Maintenance(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    /** Has a job run, and does not wait. The future completes after that run, or when the queue is closed before. */
+    public synchronized CompletableFuture<Boolean> request(Job job) {
+        if (isClosed) {
+            return CompletableFuture.completedFuture(false);
+        }
+        CompletableFuture<Boolean> ended = requested.computeIfAbsent(job, any -> new CompletableFuture<>());
+        begin(queue.onRequested(job, job.lane));
+        return ended;
+    }
+
+    /** Has the store checked or filled in its turn, and waits for the result. No job may call this method. */
+    <T> T call(Work<T> work) throws IOException, InterruptedException {
+        FutureTask<T> task = new FutureTask<>(work::run);
+        try {
+            var unused = scheduler.awaitDone(request(new Job("paxos-healing", Lane.STORE, () -> {
+                task.run();
+                return Duration.ZERO;
+            })), Long.MAX_VALUE);
+        } finally {
+            task.cancel(false);
+        }
+        if (task.state() == Future.State.SUCCESS) {
+            return task.resultNow();
+        }
+        switch (task.isCancelled() ? null : task.exceptionNow()) {
+            case IOException e -> throw e;
+            case RuntimeException e -> throw e;
+            case Error e -> throw e;
+            case null, default -> throw new IOException("the node is about to end");
+        }
+    }
+
+    /** Returns whether the running jobs are to end. */
+    public synchronized boolean isClosed() {
+        return isClosed;
+    }
+
+    private void begin(List<Job> due) {
+        for (Job job : isClosed ? List.<Job>of() : due) {
+            CompletableFuture<Boolean> ended = Objects.requireNonNull(requested.remove(job));
+            workers.put(job, scheduler.start(job.name, () -> run(job, ended)));
+        }
+    }
+
+    private void run(Job job, CompletableFuture<Boolean> ended) {
+        try {
+            Duration rest;
+            try {
+                rest = job.work.run();
+            } finally {
+                synchronized (this) {
+                    begin(queue.onEnded(job));
+                }
+                ended.complete(true);
+            }
+            if (rest.isPositive() && !isClosed()) {
+                scheduler.sleep(rest);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException e) {
+            logger.warn("{} has failed: {}", job.name, e.toString());
+        } finally {
+            synchronized (this) {
+                workers.remove(job);
+                begin(queue.onRested(job));
+            }
+        }
+    }
+
+    /** Waits for the running jobs, so that no file is written after the node is closed. */
+    @Override
+    public void close() {
+        Map<Job, ScheduledThread> running;
+        synchronized (this) {
+            isClosed = true;
+            running = new LinkedHashMap<>(workers);
+            requested.values().forEach(never -> never.complete(false));
+        }
+        running.forEach((job, worker) -> {
+            // The keepers end by themselves, and an interrupt would look like a failure of their files.
+            if (job.lane == Lane.STORE) {
+                worker.interrupt();
+            }
+        });
+        running.values().forEach(ScheduledThread::awaitEnd);
+    }
+}
