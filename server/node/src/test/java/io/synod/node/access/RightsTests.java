@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.cluster.key.Grant;
 import io.synod.cluster.key.Grant.Access;
+import io.synod.cluster.key.Grant.Kind;
 import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.property.PropertyValues;
 import io.synod.node.part.HttpTokens;
@@ -15,10 +16,16 @@ import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class RightsTests {
 
@@ -43,6 +50,113 @@ class RightsTests {
         assertThatThrownBy(() -> SHOP.requireValue(value, hasKey)).hasMessageContaining(why)
                 .isInstanceOfSatisfying(ProblemException.class, e -> assertThat(e.status()).isEqualTo(403));
         Rights.ALL.requireValue(value, hasKey);
+    }
+
+    private static AtomicAppend moving(String... consumers) {
+        return AtomicAppend.of(true, List.of(), Stream.of(consumers)
+                .map(name -> new AtomicAppend.Move(name, LogPosition.atStartOf(1), LogPosition.atStartOf(2))).toList(),
+                List.of());
+    }
+
+    private static AtomicAppend writing(String... streams) {
+        return AtomicAppend.of(true, Stream.of(streams)
+                .map(name -> new AtomicAppend.Value(new Labels(List.of(name), Map.of()), KEY)).toList(), List.of(),
+                List.of());
+    }
+
+    private static AtomicAppend checking(String stream) {
+        return writing().withConditions(append(true, stream).conditions());
+    }
+
+    private static Bytes command(String object) {
+        return Bytes.wrap(ObjectLayout.head(object, false));
+    }
+
+    private static Map<String, String[]> query(String parameter, String... values) {
+        return Map.of(parameter, values);
+    }
+
+    private static Arguments needs(String right, String tooSmall, Consumer<Rights> call) {
+        return Arguments.of(right, tooSmall, call);
+    }
+
+    static Stream<Arguments> calls() {
+        String snapshots = ObjectLayout.SNAPSHOTS + "x";
+        String skips = ObjectLayout.SKIPS + "x";
+        Map<String, String[]> ofConsumer = Map.of("stream", new String[] {"own"}, "consumer", new String[] {"x"});
+        return Stream.of(
+                needs("write:consumer:x", "read:consumer:x", may -> may.requireAppend(moving("own", "x"))),
+                needs("write:consumer:x", "write:stream:x", may -> may.requireValue(moving("x").toBytes(), true)),
+                needs("write:consumer:x", "read:consumer:x", may -> may.requireConsumer(Access.WRITE, "x")),
+                needs("read:consumer:x", "read:stream:x", may -> may.requireConditions(moving("x"))),
+                needs("read:consumer:x", "read:stream:x", may -> may.requireRead(ofConsumer)),
+                needs("write:stream:x", "read:stream:x", may -> may.requireAppend(writing("own", "x"))),
+                needs("write:stream:x", "read:stream:x", may -> may.requireAppend(writing("x", "own"))),
+                needs("erase:stream:x", "write:stream:x", may -> may.requireStreams(Access.OPERATE, "x")),
+                needs("read:stream:x", "read:object:x", may -> may.requireRead(query("stream", "own", "x"))),
+                needs("read:stream:x", "read:object:x", may -> may.requireRead(query("stream", "own\nx"))),
+                needs("read:stream:x", "read:stream:x%2A", may -> may.requireRead(query("stream", "x*"))),
+                needs("read:object:x", "read:stream:x", may -> may.requireRead(query("object", "x"))),
+                needs("write:object:x", "read:object:x", may -> may.requireValue(command("x"), false)),
+                needs("write:object:x", "read:object:x", may -> may.requireCheckpoint(Access.WRITE, snapshots)),
+                needs("skip:object:x", "write:object:x", may -> may.requireCheckpoint(Access.WRITE, skips)),
+                needs("read:object:x", "read:stream:x", may -> may.requireCheckpoint(Access.READ, snapshots)),
+                needs("read:object:x", "read:object:synod", may -> may.requireCheckpointLookup(snapshots)),
+                needs("read:object:x", "read:stream:x", may -> may.requireCheckpointLookup("x")));
+    }
+
+    /** Both tokens may change other names, so that only the check of this name can refuse the call. */
+    @ParameterizedTest(name = "{index}: {0}, and not {1}")
+    @MethodSource("calls")
+    void aCallTakesItsRightToEveryName(String right, String tooSmall, Consumer<Rights> call) {
+        call.accept(rights(right, "erase:stream:own", "write:consumer:own"));
+
+        assertThatThrownBy(() -> call.accept(rights(tooSmall, "erase:stream:own", "write:consumer:own")))
+                .isInstanceOfSatisfying(ProblemException.class, e -> assertThat(e.status()).isEqualTo(403));
+    }
+
+    @Test
+    void rightsToAllStreamsAndObjectsDoNotOpenTheWholeLog() {
+        Rights wide = rights("write:stream:*", "write:object:*");
+        assertThatThrownBy(() -> wide.requireRead(Map.of())).hasMessageContaining("whole log");
+        assertThat(wide.mayReadStream("")).isFalse();
+        assertThat(wide.allowsCheckpoint(Access.READ, "profiles")).isFalse();
+    }
+
+    @Test
+    void aRightToReadEverythingChangesNothing() {
+        Grant grant = Grant.parse(List.of("write:consumer:own")).withAllNamesFor(HttpRole.READER);
+        Rights auditor = Rights.of(new Caller("ann", HttpRole.SUBMITTER, grant, () -> true));
+        assertThat(List.of("own", "x")).filteredOn(auditor::mayChangeConsumer).containsExactly("own");
+        assertThatThrownBy(() -> auditor.requireValue(command("x"), false)).hasMessageContaining("write the object");
+        assertThatThrownBy(() -> rights("read:stream:*").requireAppend(checking("x")))
+                .hasMessageContaining("may not write");
+    }
+
+    @Test
+    void aListingShowsOnlyReadableNames() {
+        assertThat(SHOP.streamsWithin("")).containsExactlyInAnyOrder("own", "seen");
+        assertThat(SHOP.streamsWithin("s")).containsExactly("seen");
+        assertThat(SHOP.streamsWithin("own1")).containsExactly("own1");
+        assertThat(List.of("seen", "unseen")).filteredOn(SHOP::mayReadStream).containsExactly("seen");
+        assertThat(SHOP.mayRead(Kind.CONSUMER, "seen")).isFalse();
+    }
+
+    @Test
+    void aNameThatNoClientWouldWriteIsRefused() {
+        String value = new String(labeled(KEY, "own?").toByteArray(), StandardCharsets.ISO_8859_1);
+        Map.of("own*", "malformed", "own\n", "malformed", "own\u00FF", "not UTF-8").forEach((name, why) -> {
+            byte[] renamed = value.replace("own?", name).getBytes(StandardCharsets.ISO_8859_1);
+            assertRefused(Bytes.wrap(renamed), false, why);
+        });
+    }
+
+    /** A token that met the key of another could have that token's value dropped as a repetition. */
+    @Test
+    void writesToDifferentNamesShareNoKey() {
+        assertThat(Stream.of("x", "y").flatMap(name -> Stream.of(command(name), writing(name).toBytes(),
+                writing("own", name).toBytes(), moving(name).toBytes(), checking(name).toBytes())))
+                .map(value -> SHOP.keyFor(KEY, value)).doesNotHaveDuplicates();
     }
 
     @Test
@@ -74,6 +188,8 @@ class RightsTests {
         Rights reader = Rights.of(new Caller("app", HttpRole.READER));
         assertThat(reader.mayWrite()).isFalse();
         assertThatThrownBy(() -> reader.requireValue(KEY, false)).hasMessageContaining("role submitter");
+        assertThatThrownBy(() -> reader.requireAppend(writing("own"))).hasMessageContaining("role submitter");
+        assertThat(reader.mayChangeConsumer("own")).isFalse();
     }
 
     @Test
@@ -87,6 +203,8 @@ class RightsTests {
         assertRefused(labeled(labeled(KEY, "foreign"), "own"), false, "mark");
         assertRefused(labeled(Bytes.wrap(ObjectLayout.head("a", false)), "own"), false, "mark");
         assertRefused(ObjectLayout.confirmation(), false, "empty");
+        assertRefused(writing().toBytes(), true, "names nothing");
+        assertRefused(new Labels(List.of(), Map.of("type", "order")).attachTo(KEY), false, "without a stream");
 
         Bytes value = labeled(KEY, "own");
         byte[] erased = value.toByteArray();
