@@ -30,6 +30,7 @@ open module synod.common {
             synod.spring.boot.starter, synod.storage;
     exports io.synod.connection to synod.client, synod.embedded, synod.node;
     exports io.synod.consumer to synod.client, synod.spring.boot.starter;
+    exports io.synod.file to synod.node, synod.storage;
     exports io.synod.health to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.learner.decision to synod.client, synod.embedded, synod.node, synod.storage;

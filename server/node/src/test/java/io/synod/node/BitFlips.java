@@ -2,7 +2,7 @@ package io.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.storage.StoreFiles;
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.answer.ValuePage;
+import io.synod.file.StoreFiles;
 import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.StreamIndex;
@@ -20,7 +21,6 @@ import io.synod.node.reading.StreamPages;
 import io.synod.node.reading.ValuePages;
 import io.synod.protocol.InstanceRanges;
 import io.synod.read.ListRequest;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static io.synod.node.DamagedCluster.eventOf;
 import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.file.StoreFiles;
 import io.synod.node.learner.storage.Remnants;
 import io.synod.protocol.InstanceRanges;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package io.synod.node;
 import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.file.StoreFiles;
 import io.synod.node.client.OldKeys;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.KeyIndex;
@@ -12,7 +13,6 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.stream.KeyFindings;
 import io.synod.storage.EngineFiles;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.synod.storage;
 
+import io.synod.file.StoreFiles;
 import io.synod.protocol.Bytes;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

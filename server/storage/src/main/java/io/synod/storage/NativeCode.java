@@ -1,5 +1,6 @@
 package io.synod.storage;
 
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;

@@ -1,5 +1,6 @@
 package io.synod.storage;
 
+import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;

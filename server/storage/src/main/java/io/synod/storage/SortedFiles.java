@@ -1,5 +1,6 @@
 package io.synod.storage;
 
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

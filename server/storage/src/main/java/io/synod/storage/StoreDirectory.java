@@ -1,6 +1,7 @@
 package io.synod.storage;
 
 import io.synod.backup.BackupLayout;
+import io.synod.file.StoreFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;

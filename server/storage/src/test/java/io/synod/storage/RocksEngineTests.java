@@ -3,6 +3,7 @@ package io.synod.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.file.StoreFiles;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package io.synod.node.learner;
 
 import io.synod.cluster.RetentionLimits;
+import io.synod.file.StoreFiles;
 import io.synod.learner.setup.LearnerRecovery;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
@@ -11,7 +12,6 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.retention.Retention;
 import io.synod.storage.CommitTimes;
-import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.synod.node.newlog;
 
+import io.synod.file.StoreFiles;
 import io.synod.node.part.NodeDescription;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.RoleType;
-import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.io.StringReader;

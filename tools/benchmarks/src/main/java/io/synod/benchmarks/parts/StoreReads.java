@@ -1,6 +1,7 @@
 package io.synod.benchmarks.parts;
 
 import io.synod.benchmarks.load.JsonEvents;
+import io.synod.file.StoreFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.LogState;
@@ -26,7 +27,6 @@ import io.synod.protocol.stream.StreamFilter;
 import io.synod.retention.Retention;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.CommitTag;
-import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreIdentity;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

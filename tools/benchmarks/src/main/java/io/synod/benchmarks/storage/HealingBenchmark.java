@@ -10,7 +10,7 @@ import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.Disk;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.Ranges;
-import io.synod.storage.StoreFiles;
+import io.synod.file.StoreFiles;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.synod.node.acceptor.storage;
 
 import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.acceptor.state.AcceptorWrite;
+import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
@@ -11,7 +12,6 @@ import io.synod.runtime.storage.StorageState;
 import io.synod.storage.CommitMarks;
 import io.synod.storage.ResourceExhaustedException;
 import io.synod.storage.StoreDirectory;
-import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreOpening;
 import io.synod.storage.StoreUnusableException;

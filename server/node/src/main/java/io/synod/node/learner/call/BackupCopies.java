@@ -1,7 +1,7 @@
 package io.synod.node.learner.call;
 
 import io.synod.backup.FileSum;
-import io.synod.storage.StoreFiles;
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.synod.node.learner.checkpoint;
 
 import io.synod.checkpoint.CheckpointFiles;
 import io.synod.checkpoint.CheckpointFiles.FileName;
+import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.protocol.entry.ObjectLayout;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,10 +1,10 @@
 package io.synod.node.learner.index;
 
+import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.synod.node.learner.storage;
 
 import io.synod.backup.BackupLayout;
+import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.protocol.InstanceRanges;
 import io.synod.storage.EngineFiles;
 import io.synod.storage.ListedFile;
 import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreDirectory;
-import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.file.Files;

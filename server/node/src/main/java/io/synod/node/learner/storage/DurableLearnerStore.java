@@ -1,5 +1,6 @@
 package io.synod.node.learner.storage;
 
+import io.synod.file.StoreFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.setup.LearnerRecovery;
@@ -23,7 +24,6 @@ import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.CommitMarks;
 import io.synod.storage.ResourceExhaustedException;
 import io.synod.storage.StoreDirectory;
-import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreOpening;
 import io.synod.storage.StoreUnusableException;

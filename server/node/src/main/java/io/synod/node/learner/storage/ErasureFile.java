@@ -1,6 +1,7 @@
 package io.synod.node.learner.storage;
 
 import io.synod.backup.BackupLayout;
+import io.synod.file.StoreFiles;
 import io.synod.learner.state.LogState;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
@@ -12,7 +13,6 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.storage.CheckedLineReader;
 import io.synod.storage.CheckedLines;
-import io.synod.storage.StoreFiles;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

@@ -1,10 +1,10 @@
 package io.synod.node.learner.storage;
 
 import io.synod.backup.BackupLayout;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.storage.StoreDirectory;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package io.synod.node.learner.storage;
 
 import io.synod.backup.BackupLayout;
+import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.protocol.InstanceRanges.Range;
 import io.synod.retention.Retention.Mark;
 import io.synod.storage.ResourceExhaustedException;
 import io.synod.storage.StoreDirectory;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.synod.node.learner.storage;
 
 import io.synod.cluster.RetentionLimits;
+import io.synod.file.StoreFiles;
 import io.synod.learner.state.LogRetention;
 import io.synod.logging.Logger;
 import io.synod.node.policy.retention.RetentionNote;
 import io.synod.protocol.ChosenLimits;
-import io.synod.storage.StoreFiles;
 import io.synod.storage.StoreOpening;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;

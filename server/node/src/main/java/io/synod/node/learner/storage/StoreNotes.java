@@ -1,12 +1,12 @@
 package io.synod.node.learner.storage;
 
+import io.synod.file.StoreFiles;
 import io.synod.learner.output.LearnerStopped;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.logging.Logger;
 import io.synod.protocol.InstanceRanges;
 import io.synod.storage.StoreDirectory;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.checkpoint.Checkpoint;
+import io.synod.file.StoreFiles;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.checkpoint.CheckpointRefusedException.Reason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
-import io.synod.storage.StoreFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package io.synod.node.learner.index;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.file.StoreFiles;
 import io.synod.node.BitFlips;
 import io.synod.node.FileKind;
 import io.synod.node.learner.log.DeliveredLog;
@@ -13,7 +14,6 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.StreamFilter;
-import io.synod.storage.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
+import io.synod.file.StoreFiles;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.BitFlips;
 import io.synod.node.FileKind;
@@ -14,7 +15,6 @@ import io.synod.node.policy.retention.ObjectBase;
 import io.synod.node.policy.retention.ObjectTails;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.ObjectLayout;
-import io.synod.storage.StoreFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.synod.storage;
+package io.synod.file;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class StoreFiles {
 
-    static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
+    public static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 
     private static final int WRITE_BYTES_MAX = 1 << 16;
 
@@ -35,7 +35,7 @@ public final class StoreFiles {
     private StoreFiles() {}
 
     /** Returns whether the operating system has a path, so that native code can open it. A simulated disk is not so. */
-    static boolean isOfTheSystem(Path path) {
+    public static boolean isOfTheSystem(Path path) {
         return path.getFileSystem().equals(FileSystems.getDefault());
     }
 
