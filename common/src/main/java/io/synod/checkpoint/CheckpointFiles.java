@@ -1,5 +1,6 @@
 package io.synod.checkpoint;
 
+import io.synod.file.StoreFiles;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -124,7 +125,7 @@ public final class CheckpointFiles {
             out.writeLong(bytes);
             out.writeLong(checked.getChecksum().getValue());
             out.flush();
-            target.force(true);
+            StoreFiles.sync(target);
             return bytes;
         }
     }

@@ -1,24 +1,31 @@
 package io.synod.file;
 
+import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * File operations whose results survive a power cut. Java cannot open a directory on Windows, and so cannot sync it.
- * NTFS writes changes of names to its journal in their order, and the sync of a changed file also writes that journal.
+ * File operations whose results survive a power cut. No other class of the product syncs a file, apart from RocksDB.
+ *
+ * <p>Java cannot open a directory on Windows, and so cannot sync it. NTFS writes changes of names to its journal in
+ * their order, and the sync of a changed file also writes that journal.
  */
 public final class StoreFiles {
 
@@ -41,8 +48,7 @@ public final class StoreFiles {
 
     /** Writes a file whole or not at all. The file is durable on return. */
     public static void write(Path file, List<String> lines) throws IOException {
-        write(file, lines.stream().map(line -> line + "\n").collect(Collectors.joining())
-                .getBytes(StandardCharsets.UTF_8));
+        write(file, bytesOf(lines));
     }
 
     /** Writes the parts of a file, as {@link #write(Path, List)} writes lines. */
@@ -63,8 +69,18 @@ public final class StoreFiles {
         try (OutputStream out = Files.newOutputStream(whole)) {
             content.writeTo(out);
         }
-        sync(whole, StandardOpenOption.WRITE);
+        sync(whole);
         move(whole, file);
+    }
+
+    /** Appends to a file that exists. The lines are durable on return, and a crash before may leave a part of them. */
+    public static void append(Path file, List<String> lines) throws IOException {
+        Files.write(file, bytesOf(lines), StandardOpenOption.APPEND);
+        sync(file);
+    }
+
+    private static byte[] bytesOf(List<String> lines) {
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8);
     }
 
     /**
@@ -75,43 +91,100 @@ public final class StoreFiles {
         return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     }
 
-    /** Renames a file or directory. The new name is durable on return. */
+    /** Renames a file or directory. The new name and the end of the old name are durable on return. */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         if (IS_WINDOWS && Files.isRegularFile(to)) {
-            sync(to, StandardOpenOption.WRITE);
+            sync(to);
         }
-        syncDirectory(Objects.requireNonNull(to.toAbsolutePath().getParent()));
+        syncParent(to);
+        if (!parentOf(from).equals(parentOf(to))) {
+            syncParent(from);
+        }
     }
 
-    /** Makes the names in a directory durable. */
+    /** Makes a directory and the missing ones above it, and returns it. The new directories are durable on return. */
+    public static Path createDirectories(Path directory) throws IOException {
+        List<Path> missing = new ArrayList<>();
+        for (Path at = directory.toAbsolutePath(); at != null && !Files.isDirectory(at); at = at.getParent()) {
+            missing.add(at);
+        }
+        Files.createDirectories(directory);
+        for (Path made : missing) {
+            syncParent(made);
+        }
+        return directory;
+    }
+
+    /** Makes the name of a file or directory durable, or its absence. */
+    public static void syncParent(Path path) throws IOException {
+        syncDirectory(parentOf(path));
+    }
+
+    private static Path parentOf(Path path) {
+        return Objects.requireNonNullElse(path.toAbsolutePath().getParent(), path);
+    }
+
+    /** Makes the names in a directory durable, where the system has a way to do so. */
     public static void syncDirectory(Path directory) throws IOException {
-        if (!IS_WINDOWS && isOfTheSystem(directory)) {
-            sync(directory, StandardOpenOption.READ);
+        if (IS_WINDOWS || !isOfTheSystem(directory)) {
+            return;
         }
-    }
-
-    /** Makes a directory and its contents durable. */
-    public static void syncTree(Path directory) throws IOException {
-        try (Stream<Path> walk = Files.walk(directory)) {
-            for (Path path : walk.toList()) {
-                if (Files.isDirectory(path)) {
-                    syncDirectory(path);
-                } else {
-                    // Windows silently skips the sync of a file that is open only for reading.
-                    sync(path, IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ);
-                }
+        // An interrupt would close the channel, and a thread that cleans up after one must be able to delete files.
+        boolean wasInterrupted = Thread.interrupted();
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            sync(channel);
+        } catch (IOException e) {
+            // A user may export to a directory that is only writable, or to a share that cannot sync directories.
+            if (!(e instanceof AccessDeniedException) && !"Invalid argument".equals(e.getMessage())) {
+                throw e;
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
             }
         }
     }
 
-    private static void sync(Path path, StandardOpenOption option) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, option)) {
-            channel.force(true);
+    /** Makes the contents of a directory durable, at any depth. */
+    public static void syncTree(Path directory) throws IOException {
+        for (Path path : walk(directory).reversed()) {
+            sync(path);
         }
     }
 
-    /** Gives a file that never changes a second name. A file system without links, such as exFAT, gets a copy. */
+    /** Makes the bytes of a file, or the names in a directory, durable. */
+    public static void sync(Path path) throws IOException {
+        if (Files.isDirectory(path)) {
+            syncDirectory(path);
+            return;
+        }
+        // Windows silently skips the sync of a file that is open only for reading.
+        StandardOpenOption access = IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ;
+        try (FileChannel channel = FileChannel.open(path, access)) {
+            sync(channel);
+        }
+    }
+
+    /** Makes the bytes of an open file durable, but not its name. */
+    public static void sync(FileChannel file) throws IOException {
+        file.force(true);
+    }
+
+    /** As {@link #sync(FileChannel)}, for a file that an interrupt must not close. */
+    public static void sync(FileDescriptor file) throws IOException {
+        file.sync();
+    }
+
+    /** As {@link #sync(FileChannel)}, without the file's times, for which the sync would wait for the journal. */
+    public static void syncData(FileChannel file) throws IOException {
+        file.force(false);
+    }
+
+    /**
+     * Gives a file that never changes a second name, which is not durable yet. A file system without links, such as
+     * exFAT, gets a copy.
+     */
     public static void linkOrCopy(Path file, Path target) throws IOException {
         try {
             Files.createLink(target, file);
@@ -120,17 +193,63 @@ public final class StoreFiles {
         }
     }
 
-    /** Deletes a directory and its contents, if the directory exists. */
-    public static void deleteTree(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            List<Path> paths;
-            try (Stream<Path> walk = Files.walk(directory)) {
-                paths = walk.sorted(Comparator.reverseOrder()).toList();
-            }
-            for (Path path : paths) {
-                Files.delete(path);
-            }
+    /** Deletes a file or an empty directory, if it exists. The deletion is durable on return. */
+    public static void delete(Path path) throws IOException {
+        if (Files.deleteIfExists(path)) {
+            syncParent(path);
         }
+    }
+
+    /**
+     * Deletes a file, or a directory and its contents, if it exists. The deletion is durable on return, and a crash
+     * before may leave any part of the contents.
+     */
+    public static void deleteTree(Path top) throws IOException {
+        if (Files.isDirectory(parentOf(top)) && exists(top)) {
+            for (Path path : walk(top).reversed()) {
+                Files.deleteIfExists(path);
+            }
+            syncParent(top);
+        }
+    }
+
+    /**
+     * Returns a directory and all in it, each directory before its files; nothing if it is missing. Links are not
+     * followed.
+     */
+    public static List<Path> tree(Path directory) throws IOException {
+        return exists(directory) ? walk(directory) : List.of();
+    }
+
+    private static List<Path> walk(Path directory) throws IOException {
+        try (Stream<Path> walk = Files.walk(directory)) {
+            return walk.sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /**
+     * Returns whether a file, a directory or a link has this path.
+     *
+     * @throws IOException if the disk does not say, which {@link Files#exists} would take for a missing file
+     */
+    public static boolean exists(Path path) throws IOException {
+        try {
+            var unused = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+            return true;
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    /** Returns a path if nothing is there, and otherwise the same with the first free number behind it. */
+    public static Path unused(Path wanted) {
+        Path candidate = wanted;
+        for (int number = 2; Files.exists(candidate, LinkOption.NOFOLLOW_LINKS); number++) {
+            candidate = wanted.resolveSibling(wanted.getFileName() + "-" + number);
+        }
+        return candidate;
     }
 
     /** Returns the total bytes of the files below a directory; 0 if the directory cannot be listed. */

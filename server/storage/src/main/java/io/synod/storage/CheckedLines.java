@@ -3,14 +3,10 @@ package io.synod.storage;
 import io.synod.file.StoreFiles;
 import io.synod.protocol.Bytes;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * The lines of a text file in which each line begins with its checksum. Damage, or a crash during an append, costs only
@@ -39,11 +35,7 @@ public record CheckedLines(List<String> sound, boolean isDamaged) {
 
     /** Appends to a file that exists. The lines are durable on return. */
     public static void append(Path file, List<String> lines) throws IOException {
-        Files.writeString(file, lines.stream().map(line -> checked(line) + "\n").collect(Collectors.joining()),
-                StandardOpenOption.APPEND);
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
-        }
+        StoreFiles.append(file, lines.stream().map(CheckedLines::checked).toList());
     }
 
     /** Returns a line as a file has it, without its end. */

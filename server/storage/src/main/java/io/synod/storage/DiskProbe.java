@@ -1,5 +1,6 @@
 package io.synod.storage;
 
+import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.runtime.thread.PeriodicTask;
 import java.io.IOException;
@@ -38,7 +39,7 @@ public final class DiskProbe implements AutoCloseable {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             // The byte is overwritten in place, so that the sync need not wait for the file system's journal.
             channel.write(ByteBuffer.allocate(1));
-            channel.force(false);
+            StoreFiles.syncData(channel);
             syncedNanos = System.nanoTime();
             isFailing = false;
         } catch (IOException e) {

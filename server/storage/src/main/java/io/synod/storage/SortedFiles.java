@@ -125,7 +125,7 @@ public final class SortedFiles implements AutoCloseable {
             return;
         }
         try (written) {
-            written.force(false);
+            StoreFiles.syncData(written);
         }
     }
 

@@ -82,7 +82,7 @@ public final class StoreDirectory implements AutoCloseable {
         FileChannel guardFile = null;
         FileChannel lockFile = null;
         try {
-            guardFile = openToLock(Files.createDirectories(path).resolve("lock.jvm"));
+            guardFile = openToLock(StoreFiles.createDirectories(path).resolve("lock.jvm"));
             guard(path, guardFile, property(fresh));
             lockFile = openToLock(path.resolve("lock"));
             lock(path, lockFile, property(fresh));
@@ -185,10 +185,8 @@ public final class StoreDirectory implements AutoCloseable {
         maker.make(forming.resolve("engine"), fresh);
         StoreFiles.write(forming.resolve(IDENTITY), fresh.toLines());
         StoreFiles.move(forming, store);
-        Path parent = path.toAbsolutePath().getParent();
-        if (parent != null) {
-            StoreFiles.syncDirectory(parent);
-        }
+        // Whoever has made the directory may not have synced its name.
+        StoreFiles.syncParent(path);
     }
 
     private void requireSound(StoreIdentity fresh) throws IOException {

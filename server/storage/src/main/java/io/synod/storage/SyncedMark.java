@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 
 /**
  * A file that names the last synced commit. The file is written after each commit but is not synced, so its cost is
@@ -33,7 +32,7 @@ final class SyncedMark implements AutoCloseable {
         boolean isNew = Files.notExists(path);
         SyncedMark mark = new SyncedMark(new RandomAccessFile(path.toFile(), "rw"), tag);
         if (isNew) {
-            StoreFiles.syncDirectory(Objects.requireNonNull(path.toAbsolutePath().getParent()));
+            StoreFiles.syncParent(path);
         }
         return mark;
     }
@@ -56,7 +55,7 @@ final class SyncedMark implements AutoCloseable {
     /** Makes the mark itself durable. */
     void force() {
         try {
-            file.getFD().sync();
+            StoreFiles.sync(file.getFD());
         } catch (IOException e) {
             // The commits are durable all the same, and an older mark is not wrong.
         }

@@ -232,7 +232,7 @@ public final class NewLogs {
         for (int number = 2; Files.exists(aside); number++) {
             aside = directory.resolve("former-" + number);
         }
-        Files.createDirectory(aside);
+        StoreFiles.createDirectories(aside);
         move(directory, aside, folders);
         log.warn("The former store stays in {} until you delete it", aside);
     }
@@ -244,6 +244,5 @@ public final class NewLogs {
                 StoreFiles.move(from.resolve(folder), to.resolve(folder));
             }
         }
-        StoreFiles.syncDirectory(from);
     }
 }

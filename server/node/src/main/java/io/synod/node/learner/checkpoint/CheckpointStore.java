@@ -97,7 +97,7 @@ public final class CheckpointStore {
         this.wallMillis = wallMillis;
         List<Entry<Checkpoint>> found = new ArrayList<>();
         try {
-            Files.createDirectories(directory);
+            StoreFiles.createDirectories(directory);
             lost = new LostCheckpoints(directory);
             try (Stream<Path> files = Files.list(directory)) {
                 for (Path file : files.toList()) {
@@ -206,6 +206,8 @@ public final class CheckpointStore {
         }
         synchronized (this) {
             lost.erase();
+            // Drafts, and outdated or lost checkpoints, go without a sync, and must not come back with erased values.
+            StoreFiles.syncDirectory(StoreFiles.createDirectories(directory));
         }
     }
 
@@ -391,6 +393,8 @@ public final class CheckpointStore {
         for (Checkpoint gone : stored().filter(goes).toList()) {
             Files.deleteIfExists(file(gone.name(), gone.instance()));
             catalog = catalog.without(gone.name(), gone.instance());
+            // No later start would drop a copy that a power cut has brought back.
+            StoreFiles.syncDirectory(StoreFiles.createDirectories(directory));
         }
     }
 

@@ -45,10 +45,10 @@ final class LostCheckpoints {
 
     /** Takes a file out of use. A list of skipped commands leaves a {@linkplain CheckpointFiles#isLostList trace}. */
     void add(Path file, FileName checkpoint, IOException why) throws IOException {
-        Files.createDirectories(folder);
+        StoreFiles.createDirectories(folder);
         Path aside = fileOf(checkpoint);
         if (Files.notExists(file)) {
-            Files.createDirectories(file.getParent());
+            StoreFiles.createDirectories(file.getParent());
             empty(aside);
         } else if (Files.notExists(aside)) {
             StoreFiles.linkOrCopy(file, aside);
@@ -73,8 +73,7 @@ final class LostCheckpoints {
     /** Deletes what is left of some checkpoints. */
     void forget(Predicate<FileName> isNeedless) throws IOException {
         for (FileName checkpoint : all().filter(isNeedless).toList()) {
-            Files.deleteIfExists(fileOf(checkpoint));
-            StoreFiles.syncDirectory(Files.createDirectories(folder));
+            StoreFiles.delete(fileOf(checkpoint));
             lost.remove(checkpoint);
         }
     }

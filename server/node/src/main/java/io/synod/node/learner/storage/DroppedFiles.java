@@ -102,7 +102,7 @@ public final class DroppedFiles {
                 Files.createFile(partial.resolve(name));
             }
         }
-        StoreFiles.syncDirectory(Objects.requireNonNull(Files.createDirectories(root).getParent()));
+        StoreFiles.createDirectories(root);
         Path path = finishPartial(root.resolve(instances.first() + "-" + instances.last() + "-"));
         folders.add(new Folder(path, InstanceRanges.of(instances.first(), instances.last())));
         logger.warn("The store does not use the files {}. What is left of them stays in {} until the store has {}",

@@ -56,7 +56,7 @@ final class StoreNotes {
             log.error("The note of the store's holes is dropped, and a new scrub finds them again: {}", e.getMessage());
             // What the scrub and backups have checked so far may have those holes.
             for (String name : List.of("scrub", "checked-files", UNREADABLE)) {
-                Files.deleteIfExists(directory.file(name));
+                StoreFiles.delete(directory.file(name));
             }
         }
     }
@@ -73,7 +73,7 @@ final class StoreNotes {
 
     private static void write(Path file, @Nullable StoreDamage damage) throws IOException {
         if (damage == null) {
-            Files.deleteIfExists(file);
+            StoreFiles.delete(file);
         } else {
             StoreFiles.write(file, List.of(Long.toString(damage.first()), Long.toString(damage.last()),
                     "[" + damage.holes() + "] " + oneLine(damage.what())));
