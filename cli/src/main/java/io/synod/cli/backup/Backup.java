@@ -4,9 +4,9 @@ import io.synod.backup.BackupLayout;
 import io.synod.backup.BackupNote;
 import io.synod.backup.FileSum;
 import io.synod.cli.shared.CommandFailure;
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.RetentionLimits;
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -75,7 +75,7 @@ public record Backup(Path path, BackupNote note) {
     public @Nullable RetentionLimits retention() throws IOException {
         Path file = path.resolve(RetentionLimits.NOTE);
         try {
-            return Disk.exists(file)
+            return StoreFiles.exists(file)
                     ? RetentionLimits.ofNote(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
                     : null;
         } catch (IllegalArgumentException e) {
@@ -169,7 +169,7 @@ public record Backup(Path path, BackupNote note) {
     /** Returns all existing files except the note. */
     List<String> present() throws IOException {
         Path real = path.toRealPath();
-        return Disk.tree(real).stream().filter(file -> !Files.isDirectory(file))
+        return StoreFiles.tree(real).stream().filter(file -> !Files.isDirectory(file))
                 .map(file -> real.relativize(file).toString()).filter(file -> !file.equals(BackupNote.FILE)).toList();
     }
 

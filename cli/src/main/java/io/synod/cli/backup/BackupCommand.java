@@ -9,7 +9,6 @@ import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.CommandLock;
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
@@ -74,7 +73,7 @@ public final class BackupCommand extends Subcommand {
             throw new CommandFailure(ExitStatus.USAGE,
                     "--verify makes no backup, so --keep-former does not go with it");
         }
-        BackupDirectory directory = new BackupDirectory(target.toAbsolutePath().normalize(), new Disk(), this::say);
+        BackupDirectory directory = new BackupDirectory(target.toAbsolutePath().normalize(), this::say);
         printOut(verify ? verify(directory) : backUp(directory));
         return ExitStatus.OK.code();
     }

@@ -4,8 +4,8 @@ import io.synod.backup.BackupLayout;
 import io.synod.backup.BackupNote;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.CommandLock;
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -29,19 +29,17 @@ import org.jspecify.annotations.Nullable;
  *                        which nothing deletes
  * </pre>
  */
-public final class BackupDirectory {
+public class BackupDirectory {
 
     private final Path path;
-    private final Disk disk;
     private final Consumer<String> say;
     private final Path learner;
     private final Path gathered;
     private final Path former;
 
     /** @param say receives the remarks that the operator should see besides the result */
-    public BackupDirectory(Path path, Disk disk, Consumer<String> say) {
+    public BackupDirectory(Path path, Consumer<String> say) {
         this.path = path;
-        this.disk = disk;
         this.say = say;
         learner = path.resolve(BackupLayout.LEARNER);
         gathered = path.resolve(BackupLayout.LEARNER + ".new");
@@ -58,7 +56,7 @@ public final class BackupDirectory {
         if (Files.exists(path) && !Files.isDirectory(path)) {
             throw new CommandFailure(ExitStatus.USAGE, path + " is no directory");
         }
-        disk.createDirectories(path);
+        StoreFiles.createDirectories(path);
         return CommandLock.toWrite(lockFile(), say);
     }
 
@@ -104,7 +102,7 @@ public final class BackupDirectory {
         }
         Path current = current();
         if (!current.equals(learner)) {
-            disk.move(current, learner);
+            move(current, learner);
         }
     }
 
@@ -132,7 +130,8 @@ public final class BackupDirectory {
     }
 
     private static boolean holdsFiles(Path directory) throws IOException {
-        return Disk.tree(directory).stream().anyMatch(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS));
+        return StoreFiles.tree(directory).stream()
+                .anyMatch(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS));
     }
 
     /** Returns the note of the present backup; null if there is no sound backup. */
@@ -166,29 +165,30 @@ public final class BackupDirectory {
      * @param durable the gathered files that are links to durable files
      */
     void replace(BackupNote note, boolean keepFormer, Set<Path> durable) throws IOException {
-        for (Path file : Disk.tree(gathered).reversed()) {
+        for (Path file : StoreFiles.tree(gathered).reversed()) {
             if (!durable.contains(file)) {
-                disk.sync(file);
+                sync(file);
             }
         }
         Path noteFile = Files.writeString(gathered.resolve(BackupNote.FILE), note.text());
-        disk.sync(noteFile);
-        disk.sync(gathered);
-        disk.sync(path);
+        sync(noteFile);
+        sync(gathered);
+        sync(path);
         clearLeftover(note);
         if (exists(learner) && keepFormer) {
             keep(learner);
         } else if (exists(learner)) {
-            disk.move(learner, former);
+            move(learner, former);
         }
-        disk.move(gathered, learner);
+        move(gathered, learner);
         delete(former);
     }
 
     /** Earlier builds replaced any backup and synced nothing, so their leftover may be the only good copy. */
     private void clearLeftover(BackupNote next) throws IOException {
         // A deletion takes the note first, and begins only when the successor is in place.
-        boolean halfDeleted = !Disk.exists(former.resolve(BackupNote.FILE)) && Backup.readIfSound(learner) != null;
+        boolean halfDeleted =
+                !StoreFiles.exists(former.resolve(BackupNote.FILE)) && Backup.readIfSound(learner) != null;
         if (holdsFiles(former) && !halfDeleted
                 && BackupOverwrite.of(Backup.readIfSound(former), next, Cut.PRESUMED_POLICY).loss()
                         .compareTo(BackupOverwrite.Loss.EXPIRED) > 0) {
@@ -200,18 +200,32 @@ public final class BackupDirectory {
 
     private void keep(Path directory) throws IOException {
         Backup backup = Backup.readIfSound(directory);
-        Path kept = Disk.unused(path.resolve("kept-" + (backup == null ? "unknown"
+        Path kept = StoreFiles.unused(path.resolve("kept-" + (backup == null ? "unknown"
                 : backup.note().continues().log() + "-" + backup.note().continues().instance())));
-        disk.createDirectories(kept);
-        disk.move(directory, kept.resolve(BackupLayout.LEARNER));
+        StoreFiles.createDirectories(kept);
+        move(directory, kept.resolve(BackupLayout.LEARNER));
         say.accept("the former backup stays in " + kept + " until you delete it");
     }
 
     /** Deletes the note first, so that the remaining files do not pass for a backup if the command is killed. */
     private void delete(Path directory) throws IOException {
         if (!Files.isSymbolicLink(directory)) {
-            disk.delete(directory.resolve(BackupNote.FILE));
+            deleteTree(directory.resolve(BackupNote.FILE));
         }
-        disk.deleteTree(directory);
+        deleteTree(directory);
+    }
+
+    // The order of these three steps decides what a kill leaves. Tests override them to watch or to end them.
+
+    void sync(Path file) throws IOException {
+        StoreFiles.sync(file);
+    }
+
+    void move(Path from, Path to) throws IOException {
+        StoreFiles.move(from, to);
+    }
+
+    void deleteTree(Path top) throws IOException {
+        StoreFiles.deleteTree(top);
     }
 }

@@ -3,8 +3,8 @@ package io.synod.cli.cluster;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.Progress;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.Digest;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
@@ -161,7 +161,7 @@ public record ClassArchive(Path file, List<Path> classPath) {
                 throw new IOException("the training run failed, see " + kept);
             }
             // The JVM does not check the contents, so a power cut must not leave half a cache under the final name.
-            new Disk().sync(whole);
+            StoreFiles.sync(whole);
             removeOld(directory);
             Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {

@@ -1,12 +1,12 @@
 package io.synod.cli.cluster;
 
 import io.synod.cli.shared.CommandFailure;
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.SecretFile;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.key.KeyFile;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
@@ -15,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -132,7 +131,7 @@ public record DataDirectory(Path path) {
     /** Notes the limits that {@code up --retention} was given. */
     public void noteRetentionOption(String limits) {
         try {
-            replace(path.resolve(RETENTION_OPTION), List.of(limits));
+            StoreFiles.write(path.resolve(RETENTION_OPTION), List.of(limits));
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot write under " + path + ": " + e, e);
         }
@@ -153,11 +152,11 @@ public record DataDirectory(Path path) {
         try {
             if (protection.equals(HttpProtection.NONE)) {
                 if (Files.exists(path.resolve(HTTP_OPTIONS))) {
-                    Files.delete(path.resolve(HTTP_OPTIONS));
+                    StoreFiles.delete(path.resolve(HTTP_OPTIONS));
                 }
                 return;
             }
-            Files.createDirectories(path.resolve(HttpProtection.ENTRIES).getParent());
+            StoreFiles.createDirectories(path.resolve(HttpProtection.ENTRIES).getParent());
             if (protection.tokens()) {
                 LocalTokens.makeMissing(path);
             }
@@ -165,7 +164,7 @@ public record DataDirectory(Path path) {
                 LocalCertificates.make(path);
                 say.accept("A new certificate authority is in " + path.resolve(HttpProtection.AUTHORITY));
             }
-            replace(path.resolve(HTTP_OPTIONS), protection.toLines());
+            StoreFiles.write(path.resolve(HTTP_OPTIONS), protection.toLines());
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED,
                     "cannot set up tokens or TLS under " + path + ": " + CommandFailure.text(e), e);
@@ -180,7 +179,7 @@ public record DataDirectory(Path path) {
             Path whole = path.resolve("url.new");
             Files.deleteIfExists(whole);
             SecretFile.create(whole, url + "\n");
-            new Disk().move(whole, urlFile());
+            StoreFiles.move(whole, urlFile());
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot write " + urlFile() + ": " + e, e);
         }
@@ -192,11 +191,11 @@ public record DataDirectory(Path path) {
             makeKeys();
         }
         try {
-            Files.createDirectories(runDirectory());
-            Files.createDirectories(path.resolve("log"));
+            StoreFiles.createDirectories(runDirectory());
+            StoreFiles.createDirectories(path.resolve("log"));
             List<String> lines = new ArrayList<>(plan.toLines());
             lines.addAll(httpLines());
-            replace(planFile(), lines);
+            StoreFiles.write(planFile(), lines);
             writeUrl(plan);
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot write under " + path + ": " + e, e);
@@ -213,7 +212,7 @@ public record DataDirectory(Path path) {
                 lines.add(Objects.requireNonNullElse(changed.remove(name(line)), line));
             }
             lines.addAll(changed.values());
-            replace(planFile(), lines);
+            StoreFiles.write(planFile(), lines);
             writeUrl(plan);
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot write " + planFile() + ": " + e, e);
@@ -229,7 +228,7 @@ public record DataDirectory(Path path) {
         Path store = storeDirectory(acceptor);
         try {
             if (Files.exists(store)) {
-                Files.move(store, store.resolveSibling("removed-" + membership + "-" + acceptor));
+                StoreFiles.move(store, store.resolveSibling("removed-" + membership + "-" + acceptor));
             }
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot rename " + store + ": " + e, e);
@@ -303,8 +302,7 @@ public record DataDirectory(Path path) {
     /** Appends lines to the configuration that the services read beside the plan. */
     public void configure(List<String> lines) {
         try {
-            Files.write(planFile(), lines, StandardCharsets.UTF_8, StandardOpenOption.APPEND);
-            new Disk().sync(planFile());
+            StoreFiles.append(planFile(), lines);
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot write " + planFile() + ": " + e, e);
         }
@@ -313,7 +311,7 @@ public record DataDirectory(Path path) {
     /** Deletes everything, as far as it can be deleted. */
     public void deleteAll() {
         try {
-            new Disk().deleteTree(path);
+            StoreFiles.deleteTree(path);
         } catch (IOException _) {
             // What is left is in the system's directory for temporary files.
         }
@@ -322,20 +320,11 @@ public record DataDirectory(Path path) {
     /** The cluster whose plan was written was never there. */
     public void forgetPlan() {
         try {
-            Files.deleteIfExists(planFile());
-            Files.deleteIfExists(urlFile());
+            StoreFiles.delete(planFile());
+            StoreFiles.delete(urlFile());
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot delete " + planFile() + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Writes a file whole or not at all. It is durable on return, since no store can be started without the plan. */
-    static void replace(Path file, List<String> lines) throws IOException {
-        Path whole = file.resolveSibling(file.getFileName() + ".new");
-        Files.write(whole, lines, StandardCharsets.UTF_8);
-        Disk disk = new Disk();
-        disk.sync(whole);
-        disk.move(whole, file);
     }
 
     /** Returns the processes that were started here and not stopped since, alive or not. */

@@ -1,8 +1,8 @@
 package io.synod.cli.cluster;
 
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.SecretFile;
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -63,17 +63,17 @@ final class LocalCertificates {
             KeyStore store = KeyStore.getInstance(scratch.resolve(STORE).toFile(), PASSWORD.toCharArray());
             // The certificate is missing until the other files fit it, so that a killed command leaves no mixed set.
             Path certificate = directory.resolve(HttpProtection.CERTIFICATE);
-            Files.deleteIfExists(certificate);
+            StoreFiles.delete(certificate);
             SecretFile.replace(directory.resolve(HttpProtection.PRIVATE_KEY),
                     pem("PRIVATE KEY", store.getKey("server", PASSWORD.toCharArray()).getEncoded()) + "\n");
-            DataDirectory.replace(directory.resolve(HttpProtection.AUTHORITY),
+            StoreFiles.write(directory.resolve(HttpProtection.AUTHORITY),
                     List.of(pem("CERTIFICATE", store.getCertificate("ca").getEncoded())));
-            DataDirectory.replace(certificate,
+            StoreFiles.write(certificate,
                     List.of(pem("CERTIFICATE", store.getCertificate("server").getEncoded())));
         } catch (GeneralSecurityException e) {
             throw new IOException("the store that keytool has made cannot be read: " + e.getMessage(), e);
         } finally {
-            new Disk().deleteTree(scratch);
+            StoreFiles.deleteTree(scratch);
         }
     }
 

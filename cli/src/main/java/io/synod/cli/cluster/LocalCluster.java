@@ -3,6 +3,7 @@ package io.synod.cli.cluster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cluster.ClusterTiming;
 import io.synod.cluster.RetentionLimits;
+import io.synod.file.StoreFiles;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -53,7 +54,7 @@ public final class LocalCluster {
      */
     public void start(ServiceName service) throws IOException {
         Path lock = data.startLockFile();
-        Files.createDirectories(lock.getParent());
+        StoreFiles.createDirectories(lock.getParent());
         // The lock of a file keeps other processes out, but not other threads.
         synchronized (LocalCluster.class) {
             try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

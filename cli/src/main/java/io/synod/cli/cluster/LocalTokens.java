@@ -5,6 +5,7 @@ import io.synod.cli.shared.SecretFile;
 import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.key.HttpToken;
 import io.synod.cluster.property.TextFile;
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ final class LocalTokens {
                 continue;
             }
             // The token's file is written last, so that the next start repeats a step that was cut short.
-            Files.deleteIfExists(file);
+            StoreFiles.delete(file);
             String token = TokenCommand.draw();
             enter(owner, HttpToken.hashOf(token), lines);
             SecretFile.replace(entries, String.join("\n", lines) + "\n");

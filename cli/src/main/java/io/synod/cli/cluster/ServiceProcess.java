@@ -1,5 +1,6 @@
 package io.synod.cli.cluster;
 
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ public record ServiceProcess(long pid, String token, Instant startedAt) {
     }
 
     void write(Path pidFile) throws IOException {
-        DataDirectory.replace(pidFile, List.of(String.valueOf(pid), token, startedAt.toString()));
+        StoreFiles.write(pidFile, List.of(String.valueOf(pid), token, startedAt.toString()));
     }
 
     /** Returns whether the process that was started still runs. */

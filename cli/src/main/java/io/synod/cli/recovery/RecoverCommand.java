@@ -12,7 +12,6 @@ import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
@@ -22,6 +21,7 @@ import io.synod.cli.startup.StartUp;
 import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.LocalServices;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
@@ -53,7 +53,6 @@ public final class RecoverCommand extends Subcommand {
     private static final long LOOK_MILLIS = 500;
     private static final long SETTLE_NANOS_MAX = Duration.ofSeconds(20).toNanos();
 
-    private final Disk disk = new Disk();
 
     @Mixin
     private final DataOption data = new DataOption();
@@ -208,8 +207,6 @@ public final class RecoverCommand extends Subcommand {
         moveAway(directory, plan, continuation, progress);
         ClusterPlan next = plan.continuing(plan.name(), continuation, surviving.level());
         directory.write(next);
-        disk.sync(directory.planFile());
-        disk.syncParent(directory.planFile());
         StartUp.prepare(directory, next, progress, START_SECONDS_MAX).startAllWithLimitPerService();
         UpCommand.print(directory, next, out());
         return continuation;
@@ -282,9 +279,10 @@ public final class RecoverCommand extends Subcommand {
             }
         }
         for (Path store : stores) {
-            if (Disk.exists(store)) {
-                Path aside = Disk.unused(store.resolveSibling("lost-" + former.log() + "-" + store.getFileName()));
-                disk.move(store, aside);
+            if (StoreFiles.exists(store)) {
+                Path aside =
+                        StoreFiles.unused(store.resolveSibling("lost-" + former.log() + "-" + store.getFileName()));
+                StoreFiles.move(store, aside);
                 progress.line("the former data of " + store.getFileName() + " stays in " + aside);
             }
         }

@@ -9,9 +9,9 @@ import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.LocalCluster;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.CommandFailure;
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
@@ -35,7 +35,6 @@ final class Restoration implements AutoCloseable {
 
     private final DataDirectory target;
     private final Consumer<String> say;
-    private final Disk disk = new Disk();
     private final Path forming;
 
     /** The earlier content of the plan's file, if a cluster without stores was here; otherwise null. */
@@ -85,12 +84,12 @@ final class Restoration implements AutoCloseable {
      * @throws CommandFailure if it is damaged
      */
     BackupNote copy(Backup backup, NodeType type, String called, Progress progress) throws IOException {
-        disk.deleteTree(forming);
+        StoreFiles.deleteTree(forming);
         Path learner = target.learnerDirectory(new ServiceName(type, backup.note().learner()));
         Path copy = Files.createDirectories(forming.resolve(target.stores().relativize(learner)));
         BackupNote note = BackupCheck.copyWhole(backup, copy, called, progress);
         try (var _ = progress.during(() -> "syncing the copy")) {
-            disk.syncTree(forming);
+            StoreFiles.syncTree(forming);
         }
         return note;
     }
@@ -100,12 +99,10 @@ final class Restoration implements AutoCloseable {
         if (ended) {
             throw Pause.interrupted();
         }
-        formerPlan = Disk.exists(target.planFile()) ? Files.readAllBytes(target.planFile()) : null;
+        formerPlan = StoreFiles.exists(target.planFile()) ? Files.readAllBytes(target.planFile()) : null;
         planned = true;
         target.write(plan);
-        disk.sync(target.planFile());
-        disk.sync(target.path());
-        disk.move(forming, target.stores());
+        StoreFiles.move(forming, target.stores());
     }
 
     /** Records that the cluster has started, so that {@link #close} leaves it in place. */
@@ -124,7 +121,7 @@ final class Restoration implements AutoCloseable {
             if (planned) {
                 removeCluster();
             }
-            disk.deleteTree(forming);
+            StoreFiles.deleteTree(forming);
         } catch (IOException | CommandFailure e) {
             say.accept("what the restore has left in " + target.path() + " could not be removed: " + e.getMessage());
         }
@@ -137,15 +134,15 @@ final class Restoration implements AutoCloseable {
         } while (!target.living().isEmpty());
         if (Files.exists(target.stores())) {
             // The stores are not deleted, since the services that did start may have taken values already.
-            Path aside = Disk.unused(target.path().resolve("failed-restore"));
-            disk.move(target.stores(), aside);
+            Path aside = StoreFiles.unused(target.path().resolve("failed-restore"));
+            StoreFiles.move(target.stores(), aside);
             say.accept("the stores of this try are in " + aside + " until you delete them; the backup is unchanged");
         }
         byte[] plan = formerPlan;
         if (plan == null) {
             target.forgetPlan();
         } else {
-            Files.write(target.planFile(), plan);
+            StoreFiles.write(target.planFile(), plan);
         }
     }
 }

@@ -14,7 +14,6 @@ import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.CommandLock;
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
@@ -27,6 +26,7 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.Ranges;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
@@ -84,7 +84,7 @@ public final class RestoreCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         Progress progress = newProgress();
-        BackupDirectory directory = new BackupDirectory(backup, new Disk(), progress::line);
+        BackupDirectory directory = new BackupDirectory(backup, progress::line);
         if (remote.isGiven(spec(), List.of("--data", "--acceptors", "--port-offset", "--tokens", "--tls"),
                 List.of("--token-file", "--yes"))) {
             restoreRemotely(directory, progress);
@@ -98,7 +98,7 @@ public final class RestoreCommand extends Subcommand {
             requireNoCluster(target);
             PortOwners.requireFree(plan, plan.services());
         }
-        new Disk().createDirectories(target.path());
+        StoreFiles.createDirectories(target.path());
         try (CommandLock _ = CommandLock.toWrite(target.path().resolve("restore.lock"), progress::line)) {
             // Another restore may have created a cluster while it held the lock.
             requireNoCluster(target);
@@ -216,7 +216,7 @@ public final class RestoreCommand extends Subcommand {
     }
 
     private static void requireNoCluster(DataDirectory target) throws IOException {
-        if (Disk.exists(target.stores()) || !target.living().isEmpty()) {
+        if (StoreFiles.exists(target.stores()) || !target.living().isEmpty()) {
             throw new CommandFailure(ExitStatus.USAGE, "there is a cluster in " + target.path()
                     + ", and a backup is restored into a new one: give another --data");
         }

@@ -1,5 +1,6 @@
 package io.synod.cli.shared;
 
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -7,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -33,9 +33,10 @@ public final class SecretFile {
         try {
             Path directory = file.toAbsolutePath().getParent();
             if (directory != null) {
-                Files.createDirectories(directory);
+                StoreFiles.createDirectories(directory);
             }
             write(file, text);
+            StoreFiles.syncParent(file);
         } catch (FileAlreadyExistsException e) {
             throw new CommandFailure(ExitStatus.REFUSED,
                     file + " exists, and a secret that is overwritten is lost; name "
@@ -61,7 +62,7 @@ public final class SecretFile {
                 view.setGroup(before.group());
                 view.setPermissions(before.permissions());
             }
-            Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            StoreFiles.move(whole, file);
         } catch (IOException e) {
             throw cannotWrite(file, e);
         }
@@ -74,7 +75,7 @@ public final class SecretFile {
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
-            channel.force(true);
+            StoreFiles.sync(channel);
         }
     }
 

@@ -3,7 +3,6 @@ package io.synod.cli.site;
 import io.synod.cli.keys.TokenCommand;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.SecretFile;
 import io.synod.cluster.ClusterAddresses;
@@ -13,6 +12,7 @@ import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.key.KeyFile;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PaxosProperties;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
@@ -164,7 +164,7 @@ public final class Site {
      */
     static List<Folder> create(Path directory, String name, List<PeerAddress> replicas, RetentionLimits retention,
             @Nullable Integer formingLevel) throws IOException {
-        if (Disk.tree(directory).size() > 1 || Files.exists(directory) && !Files.isDirectory(directory)
+        if (StoreFiles.tree(directory).size() > 1 || Files.exists(directory) && !Files.isDirectory(directory)
                 || Files.isSymbolicLink(directory)) {
             throw new CommandFailure(ExitStatus.REFUSED,
                     directory + " is not empty, and keys that are overwritten are lost;"
@@ -284,7 +284,7 @@ public final class Site {
         PeerAddress address = Objects.requireNonNull(cluster.replicas.get(id));
         Path folder = folderFor(cluster, id, address);
         String service = NodeId.of(NodeType.REPLICA, id).toString();
-        Files.createDirectories(folder);
+        StoreFiles.createDirectories(folder);
         for (String copied : List.of(OWN_SETTINGS, CLUSTER_KEYS, TOKENS, CLUSTER_TOKEN)) {
             SecretFile.replace(folder.resolve(copied), Files.readString(path.resolve(copied)));
         }
@@ -312,8 +312,8 @@ public final class Site {
             } else if (other.getValue().equals(named) || other.getKey() == id) {
                 // The operator's settings are never deleted. Those of a replica that has moved go along with it.
                 Path own = other.getValue().resolve("replica-" + other.getKey() + ".yml");
-                Path former = Disk.unused(own.resolveSibling("former-" + own.getFileName()));
-                Files.move(own, former);
+                Path former = StoreFiles.unused(own.resolveSibling("former-" + own.getFileName()));
+                StoreFiles.move(own, former);
                 moved = other.getKey() == id ? former : moved;
             }
         }

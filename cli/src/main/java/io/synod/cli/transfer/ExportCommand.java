@@ -8,6 +8,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
 import io.synod.cli.shared.Subcommand;
+import io.synod.file.StoreFiles;
 import io.synod.internal.Failure;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.LogPages;
@@ -25,7 +26,6 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -122,9 +122,9 @@ public final class ExportCommand extends Subcommand {
         List<String> summary;
         try (FileOutputStream out = new FileOutputStream(part.toFile())) {
             summary = export.writeTo(out);
-            out.getFD().sync();
+            StoreFiles.sync(out.getFD());
         }
-        Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);
+        StoreFiles.move(part, whole);
         return summary;
     }
 

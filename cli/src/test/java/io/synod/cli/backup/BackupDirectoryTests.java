@@ -7,7 +7,7 @@ import io.synod.backup.BackupLayout;
 import io.synod.backup.BackupNote;
 import io.synod.backup.FileSum;
 import io.synod.cli.shared.CommandFailure;
-import io.synod.cli.shared.Disk;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
@@ -28,11 +28,12 @@ class BackupDirectoryTests {
     private static final String EARLIER_NOTE = "cluster=orders\nlearner=1\nlog=fffffffffffffff9\ninstance=42\n";
 
     /** Notes each step, and fails from one of them on, which leaves what a kill would. */
-    private final class WatchedDisk extends Disk {
+    private final class WatchedDirectory extends BackupDirectory {
         private final List<String> steps = new ArrayList<>();
         private final int stepsMax;
 
-        WatchedDisk(int stepsMax) {
+        WatchedDirectory(Path at, int stepsMax) {
+            super(at, _ -> {});
             this.stepsMax = stepsMax;
         }
 
@@ -44,22 +45,23 @@ class BackupDirectoryTests {
         }
 
         @Override
-        public void sync(Path file) throws IOException {
+        void sync(Path file) throws IOException {
             step("sync", file);
         }
 
         @Override
-        protected void rename(Path from, Path to) throws IOException {
-            step("rename", from);
-            super.rename(from, to);
+        void move(Path from, Path to) throws IOException {
+            step("move", from);
+            super.move(from, to);
+            step("moved to", to);
         }
 
         @Override
-        public void delete(Path file) throws IOException {
-            if (Files.exists(file)) {
+        void deleteTree(Path top) throws IOException {
+            for (Path file : StoreFiles.tree(top).reversed()) {
                 step("delete", file);
+                super.deleteTree(file);
             }
-            super.delete(file);
         }
     }
 
@@ -68,7 +70,7 @@ class BackupDirectoryTests {
     Path path;
 
     private BackupDirectory directory(Path at) {
-        return new BackupDirectory(at, new WatchedDisk(Integer.MAX_VALUE), _ -> {});
+        return new WatchedDirectory(at, Integer.MAX_VALUE);
     }
 
     private static BackupNote backUp(BackupDirectory directory, Continuation continues, boolean keepFormer)
@@ -94,13 +96,14 @@ class BackupDirectoryTests {
     @Test
     void nothingOfTheFormerBackupIsTouchedBeforeAllOfTheNewOneIsDurable() throws IOException {
         backUp(directory(path), new Continuation(LOG, 42), false);
-        WatchedDisk disk = new WatchedDisk(Integer.MAX_VALUE);
+        WatchedDirectory next = new WatchedDirectory(path, Integer.MAX_VALUE);
 
-        backUp(new BackupDirectory(path, disk, _ -> {}), new Continuation(LOG, 43), false);
+        backUp(next, new Continuation(LOG, 43), false);
 
-        assertThat(disk.steps).startsWith("sync /learner.new/store/identity.properties", "sync /learner.new/store",
+        assertThat(next.steps).startsWith("sync /learner.new/store/identity.properties", "sync /learner.new/store",
                 "sync /learner.new", "sync /learner.new/backup.properties", "sync /learner.new", "sync /",
-                "rename /learner", "sync /", "rename /learner.new", "sync /", "delete /learner.old/backup.properties");
+                "move /learner", "moved to /learner.old", "move /learner.new", "moved to /learner",
+                "delete /learner.old/backup.properties");
     }
 
     @ParameterizedTest
@@ -111,7 +114,7 @@ class BackupDirectoryTests {
             Path at = Files.createDirectory(path.resolve("try-" + kills));
             BackupNote former = backUp(directory(at), new Continuation(LOG, 42), false);
             try {
-                backUp(new BackupDirectory(at, new WatchedDisk(kills), _ -> {}), new Continuation(LOG, 43), keepFormer);
+                backUp(new WatchedDirectory(at, kills), new Continuation(LOG, 43), keepFormer);
                 killed = false;
             } catch (IOException e) {
                 assertThat(e).hasMessage("killed");
@@ -178,7 +181,7 @@ class BackupDirectoryTests {
 
     private List<BackupNote> notesKept(Path at) throws IOException {
         List<BackupNote> notes = new ArrayList<>();
-        for (Path kept : Disk.tree(at)) {
+        for (Path kept : StoreFiles.tree(at)) {
             if (kept.getFileName().toString().startsWith("kept-")) {
                 notes.add(directory(kept).read().note());
             }

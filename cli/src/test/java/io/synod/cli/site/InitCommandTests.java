@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cli.SynodCommand;
 import io.synod.cli.remote.StubMember;
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.key.KeyFile;
 import io.synod.cluster.property.PaxosProperties;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.LogId;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -62,7 +62,7 @@ class InitCommandTests {
         assertThat(site().resolve("b.example/install")).content().contains("enable --now synod@replica-1\n");
         assertThat(Objects.requireNonNull(ClusterFile.read(site().resolve("cluster.yml")).keys()).ring())
                 .isEqualTo(KeyFile.read("a host's", site().resolve("a.example/cluster.keys")).forClients());
-        for (Path file : Disk.tree(site()).stream().filter(Files::isRegularFile).toList()) {
+        for (Path file : StoreFiles.tree(site()).stream().filter(Files::isRegularFile).toList()) {
             assertThat(Files.getPosixFilePermissions(file)).as("%s", file)
                     .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         }

@@ -8,10 +8,10 @@ import io.synod.Synod;
 import io.synod.benchmarks.harness.Testbed;
 import io.synod.benchmarks.harness.TestbedBenchmark;
 import io.synod.cli.remote.JsonCalls;
-import io.synod.cli.shared.Disk;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.Ranges;
 import io.synod.embedded.EmbeddedSynod;
+import io.synod.file.StoreFiles;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +68,7 @@ public final class ErasureBenchmark extends TestbedBenchmark {
             for (String stream : ERASED) {
                 requireValues(log, stream, ERASED_VALUES);
                 long writtenBefore = writtenOnceQuiet();
-                List<Path> files = Disk.tree(data.resolve("learner/store")).stream()
+                List<Path> files = StoreFiles.tree(data.resolve("learner/store")).stream()
                         .filter(file -> file.toString().endsWith(".sst")).toList();
                 long stored = files.stream().mapToLong(file -> file.toFile().length()).sum();
                 long startNanos = System.nanoTime();

@@ -7,7 +7,6 @@ import io.synod.benchmarks.harness.Span;
 import io.synod.benchmarks.harness.Testbed;
 import io.synod.benchmarks.harness.TestbedBenchmark;
 import io.synod.cli.remote.JsonCalls;
-import io.synod.cli.shared.Disk;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.Ranges;
 import io.synod.file.StoreFiles;
@@ -58,7 +57,7 @@ public final class HealingBenchmark extends TestbedBenchmark {
         for (boolean deletes : List.of(false, true)) {
             cluster.start("stop", "learner", 0).await(START_MAX);
             // A pass reaches the oldest file first. What is fetched does not depend on the file's place.
-            Path file = Disk.tree(engine).stream()
+            Path file = StoreFiles.tree(engine).stream()
                     .filter(one -> one.toString().endsWith(".sst") && one.toFile().length() > FILE_BYTES_MIN).sorted()
                     .findFirst().orElseThrow();
             long fileBytes = Files.size(file);

@@ -1,11 +1,12 @@
 package io.synod.torture.cluster;
 
 import io.synod.cli.cluster.ServiceName;
-import io.synod.cli.shared.Disk;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -158,10 +159,9 @@ public final class Hosts implements Endpoints {
     /** Deletes what a directory holds. The directory stays, because it may be a volume. */
     public void empty(Path directory) {
         try {
-            Disk disk = new Disk();
-            for (Path file : Disk.tree(directory).reversed()) {
+            for (Path file : StoreFiles.tree(directory).reversed()) {
                 if (!file.equals(directory)) {
-                    disk.delete(file);
+                    Files.deleteIfExists(file);
                 }
             }
         } catch (IOException e) {

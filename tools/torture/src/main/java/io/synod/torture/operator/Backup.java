@@ -1,6 +1,6 @@
 package io.synod.torture.operator;
 
-import io.synod.cli.shared.Disk;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.io.Reader;
@@ -43,7 +43,7 @@ record Backup(Path directory, int learner, Continuation continues) {
     void copyTo(Path data) {
         Path from = files(directory);
         try {
-            for (Path file : Disk.tree(from)) {
+            for (Path file : StoreFiles.tree(from)) {
                 Path copy = data.resolve(from.relativize(file));
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(copy);

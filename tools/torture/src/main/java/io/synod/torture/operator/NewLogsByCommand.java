@@ -1,7 +1,7 @@
 package io.synod.torture.operator;
 
 import io.synod.cli.cluster.ServiceName;
-import io.synod.cli.shared.Disk;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.membership.Continuation;
 import io.synod.torture.cluster.Hosts;
 import io.synod.torture.cluster.OwnCluster;
@@ -84,7 +84,7 @@ final class NewLogsByCommand implements NewLogProcedures {
         try {
             for (ServiceName service : hosts.present()) {
                 for (Path store : List.of(cluster.acceptorStore(service), cluster.learnerStore(service))) {
-                    new Disk().deleteTree(store.resolve("former-1"));
+                    StoreFiles.deleteTree(store.resolve("former-1"));
                 }
             }
         } catch (IOException e) {

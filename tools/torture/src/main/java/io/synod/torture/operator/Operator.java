@@ -1,8 +1,8 @@
 package io.synod.torture.operator;
 
 import io.synod.cli.cluster.ServiceName;
-import io.synod.cli.shared.Disk;
 import io.synod.cli.shared.Pause;
+import io.synod.file.StoreFiles;
 import io.synod.model.History;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
@@ -121,7 +121,7 @@ public final class Operator {
 
     private static void delete(Backup backup) {
         try {
-            new Disk().deleteTree(backup.directory());
+            StoreFiles.deleteTree(backup.directory());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

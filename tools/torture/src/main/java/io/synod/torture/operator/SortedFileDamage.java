@@ -1,6 +1,6 @@
 package io.synod.torture.operator;
 
-import io.synod.cli.shared.Disk;
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +18,7 @@ public final class SortedFileDamage {
     /** Returns those files in the data directory of a learner that does not run. */
     static List<Path> filesIn(Path learner) throws IOException {
         List<Path> found = new ArrayList<>();
-        for (Path file : Disk.tree(learner.resolve("store/engine"))) {
+        for (Path file : StoreFiles.tree(learner.resolve("store/engine"))) {
             // A sorted file names its column family. The third family has the notes without which no store opens.
             if (file.toString().endsWith(".sst") && Pattern.compile("name(log|snapshots)")
                     .matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).find()) {
