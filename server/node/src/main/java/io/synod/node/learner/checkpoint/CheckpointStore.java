@@ -207,7 +207,7 @@ public final class CheckpointStore {
         synchronized (this) {
             lost.erase();
             // Drafts, and outdated or lost checkpoints, go without a sync, and must not come back with erased values.
-            StoreFiles.syncDirectory(StoreFiles.createDirectories(directory));
+            syncDeletions();
         }
     }
 
@@ -356,6 +356,15 @@ public final class CheckpointStore {
         lostLists.retainAll(remaining);
         withState.retainAll(remaining);
         lost.forget(one -> one.name().equals(stored.name()) && one.instance() <= stored.instance());
+        // An outdated checkpoint that a power cut brings back does no harm, unless its object was deleted (rule O2).
+        if (added.dropped().stream().anyMatch(gone -> gone.instance() < stored.deletedBefore())) {
+            syncDeletions();
+        }
+    }
+
+    /** The directory is made again if it has vanished with its checkpoints. */
+    private void syncDeletions() throws IOException {
+        StoreFiles.syncDirectory(StoreFiles.createDirectories(directory));
     }
 
     /** A deletion or an upload may have come while the copy was on its way. */
@@ -394,7 +403,7 @@ public final class CheckpointStore {
             Files.deleteIfExists(file(gone.name(), gone.instance()));
             catalog = catalog.without(gone.name(), gone.instance());
             // No later start would drop a copy that a power cut has brought back.
-            StoreFiles.syncDirectory(StoreFiles.createDirectories(directory));
+            syncDeletions();
         }
     }
 

@@ -49,7 +49,7 @@ final class SafetyCopy {
                     whole(loaded, continuation), 0, Map.of());
             Files.writeString(learner.resolve(BackupNote.FILE), note.textOfSetAside());
             StoreFiles.syncTree(forming);
-            Path aside = unused(path, "set-aside-" + loaded.logId() + "-" + loaded.last());
+            Path aside = StoreFiles.unused(path.resolve("set-aside-" + loaded.logId() + "-" + loaded.last()));
             StoreFiles.move(forming, aside);
             return aside;
         } catch (IOException e) {
@@ -73,13 +73,5 @@ final class SafetyCopy {
         return earlier == null || continuation.log().equals(loaded.logId())
                 ? new Continuation(loaded.logId(), loaded.last(), earlier)
                 : whole(loaded, earlier);
-    }
-
-    private static Path unused(Path path, String name) {
-        Path candidate = path.resolve(name);
-        for (int number = 2; Files.exists(candidate); number++) {
-            candidate = path.resolve(name + "-" + number);
-        }
-        return candidate;
     }
 }
