@@ -127,7 +127,7 @@ public final class StoreFiles {
 
     /** Makes the names in a directory durable, where the system has a way to do so. */
     public static void syncDirectory(Path directory) throws IOException {
-        if (IS_WINDOWS || !isOfTheSystem(directory)) {
+        if (IS_WINDOWS) {
             return;
         }
         // An interrupt would close the channel, and a thread that cleans up after one must be able to delete files.

@@ -1,7 +1,5 @@
 package io.synod.simulation.disk;
 
-import com.google.common.jimfs.Configuration;
-import com.google.common.jimfs.Jimfs;
 import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
@@ -19,7 +17,6 @@ import io.synod.simulation.world.VirtualDisk;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,15 +54,15 @@ public final class LearnerDisk {
     private boolean hasFailed;
     private boolean isFull;
 
-    /** @param directory a path that does not exist yet, in a {@linkplain #newFileSystem simulated file system} */
+    /** @param directory a path that does not exist yet, in a {@link SimulatedFileSystem} */
     public LearnerDisk(Path directory, VirtualDisk device) {
         this.directory = directory;
         this.device = device;
     }
 
-    /** Returns an empty file system in memory. What is written to it is durable at once. */
-    public static FileSystem newFileSystem() {
-        return Jimfs.newFileSystem(Configuration.unix().toBuilder().setBlockSize(1 << 10).build());
+    /** The host has crashed, and loses all or a part of what it has not synced. */
+    public void cutPower(SeededRandom random) {
+        write(() -> ((SimulatedFileSystem) directory.getFileSystem()).cutPower(directory, random));
     }
 
     public Path directory() {
@@ -86,6 +83,8 @@ public final class LearnerDisk {
             tables.add(files);
         }
         Files.writeString(Files.createDirectory(engine).resolve(TABLE), Integer.toString(tables.indexOf(files)));
+        // RocksDB syncs what lies in its directory, and leaves the name of that directory to its caller.
+        StoreFiles.syncTree(engine);
     }
 
     LogFiles tableIn(Path engine) throws IOException {
@@ -140,6 +139,7 @@ public final class LearnerDisk {
             }
             tables.set(0, source.tableIn(copy.resolve(BackupLayout.STORE).resolve(ENGINE)).copy());
             Files.writeString(directory.resolve(BackupLayout.STORE).resolve(ENGINE).resolve(TABLE), "0");
+            StoreFiles.syncTree(directory);
         });
     }
 
@@ -209,7 +209,7 @@ public final class LearnerDisk {
         if (damagedCheckpoints.add(chosen)) {
             byte[] bytes = read(() -> Files.readAllBytes(file));
             bytes[bytes.length - 1] ^= 1;
-            write(() -> Files.write(file, bytes));
+            write(() -> StoreFiles.sync(Files.write(file, bytes)));
         }
         return chosen;
     }

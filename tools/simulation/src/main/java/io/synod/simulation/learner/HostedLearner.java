@@ -168,6 +168,9 @@ public final class HostedLearner {
         }
         // The process ends in any case, also if its disk has not answered in time.
         scheduler().inside(opened.engines()::crashed);
+        if (!isOrderly) {
+            disk().cutPower(opened.random().fork("power cut"));
+        }
         around.copiesCheck().acted(host(), disk());
     }
 

@@ -14,6 +14,7 @@ import io.synod.runtime.Node;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.disk.LearnerDisk;
 import io.synod.simulation.disk.LogFiles;
+import io.synod.simulation.disk.SimulatedFileSystem;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.learner.Backup;
 import io.synod.simulation.learner.BackupOperator;
@@ -71,7 +72,7 @@ public final class LearnerStores {
     /** The store that each learner has opened last. */
     private final @Nullable OpenedStore[] opened;
     private final BitSet full = new BitSet();
-    private final FileSystem files = LearnerDisk.newFileSystem();
+    private final FileSystem files = new SimulatedFileSystem();
     private final BackupOperator backups;
     /** By learner: up to which instance the log was decided when the learner last started with an empty store. */
     private final long[] emptiedAt;

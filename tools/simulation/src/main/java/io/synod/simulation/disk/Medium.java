@@ -1,0 +1,235 @@
+package io.synod.simulation.disk;
+
+import com.google.common.jimfs.Jimfs;
+import io.synod.simulation.random.SeededRandom;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.CopyOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the files of Jimfs, and knows what of them is durable. It promises no more than this:
+ *
+ * <ul>
+ *   <li>The sync of a file makes its bytes durable, and the sync of a directory the names in it.
+ *   <li>The changes of one name become durable in their order. Those of different names have no order.
+ *   <li>A move within a directory is atomic. A move between directories may leave both names, but never none.
+ * </ul>
+ */
+final class Medium {
+
+    /** Opens or makes a file or directory. */
+    @FunctionalInterface
+    interface Opening<T> {
+        T open() throws IOException;
+    }
+
+    /** A file or directory, whatever its names are. Some names come from a real clock, so none decides an order. */
+    private static final class Node {
+        final boolean isDirectory;
+        final Map<String, Node> names = new LinkedHashMap<>();
+        final Map<String, Node> durableNames = new LinkedHashMap<>();
+        /** The changes of names that are not durable, the oldest first. */
+        final List<Change> pending = new ArrayList<>();
+        /** The bytes at the last look, which outlast a deletion in Jimfs. */
+        byte[] bytes = {};
+        byte[] durableBytes = {};
+
+        Node(boolean isDirectory) {
+            this.isDirectory = isDirectory;
+        }
+
+        void sync() {
+            List.copyOf(pending).forEach(Change::persist);
+            durableBytes = bytes;
+        }
+
+        /** Removes some names, and gives the last of them to a node if there is one. */
+        Change change(@Nullable Node node, String... changed) {
+            Change change = new Change(this, List.of(changed), node);
+            pending.stream().filter(earlier -> earlier.names.stream().anyMatch(change.names::contains))
+                    .forEach(change.needed::add);
+            pending.add(change);
+            change.applyTo(names);
+            return change;
+        }
+    }
+
+    /** An atomic change of a directory. */
+    private static final class Change {
+        final Node directory;
+        final List<String> names;
+        final @Nullable Node node;
+        /** The changes that are durable no later than this one. */
+        final List<Change> needed = new ArrayList<>();
+
+        Change(Node directory, List<String> names, @Nullable Node node) {
+            this.directory = directory;
+            this.names = names;
+            this.node = node;
+        }
+
+        void applyTo(Map<String, Node> entries) {
+            names.forEach(entries::remove);
+            if (node != null) {
+                entries.put(names.getLast(), node);
+            }
+        }
+
+        void persist() {
+            if (directory.pending.remove(this)) {
+                needed.forEach(Change::persist);
+                applyTo(directory.durableNames);
+            }
+        }
+    }
+
+    private final Node root = new Node(true);
+    private long stepsLeft = Long.MAX_VALUE;
+
+    void failAfter(long steps) {
+        stepsLeft = steps;
+    }
+
+    private void step() throws IOException {
+        if (stepsLeft-- <= 0) {
+            throw new IOException("the power is off");
+        }
+    }
+
+    /** Runs an operation that makes a path if it is missing. */
+    <T> T write(Path path, Opening<T> opening) throws IOException {
+        step();
+        T opened = opening.open();
+        if (find(path) == null) {
+            parentOf(path).change(new Node(Files.isDirectory(path)), nameOf(path));
+        }
+        return opened;
+    }
+
+    void link(Path link, Path existing) throws IOException {
+        step();
+        Files.createLink(link, existing);
+        parentOf(link).change(nodeOf(existing), nameOf(link));
+    }
+
+    void move(Path from, Path to, CopyOption... options) throws IOException {
+        step();
+        noteBytes(to);
+        Files.move(from, to, options);
+        if (parentOf(from).equals(parentOf(to))) {
+            parentOf(to).change(nodeOf(from), nameOf(from), nameOf(to));
+        } else {
+            Change arrival = parentOf(to).change(nodeOf(from), nameOf(to));
+            parentOf(from).change(null, nameOf(from)).needed.add(arrival);
+        }
+    }
+
+    void delete(Path path) throws IOException {
+        step();
+        noteBytes(path);
+        Files.delete(path);
+        parentOf(path).change(null, nameOf(path));
+    }
+
+    void sync(Path path) throws IOException {
+        step();
+        noteBytes(path);
+        nodeOf(path).sync();
+    }
+
+    private void noteBytes(Path path) throws IOException {
+        Node node = find(path);
+        if (node != null && !node.isDirectory) {
+            // Unlike a channel, a stream also serves a thread that was interrupted.
+            try (InputStream in = Files.newInputStream(path)) {
+                node.bytes = in.readNBytes(in.available());
+            }
+        }
+    }
+
+    void cutPower(Path volume, SeededRandom random) throws IOException {
+        stepsLeft = Long.MAX_VALUE;
+        Node former = find(volume);
+        if (former == null) {
+            return;
+        }
+        dropCache(volume, former);
+        // The loss of everything shows a missing sync soonest, and the loss of a part shows a wrong order.
+        if (random.nextBoolean()) {
+            persistSome(former, random);
+        }
+        parentOf(volume).change(new Node(true), nameOf(volume)).persist();
+        load(volume, former, new HashMap<>());
+    }
+
+    private void dropCache(Path path, Node directory) throws IOException {
+        for (Map.Entry<String, Node> entry : directory.names.entrySet()) {
+            Path child = path.resolve(entry.getKey());
+            dropCache(child, entry.getValue());
+            noteBytes(child);
+            Files.delete(child);
+        }
+    }
+
+    private static void persistSome(Node node, SeededRandom random) {
+        for (Change change : List.copyOf(node.pending)) {
+            if (random.nextBoolean()) {
+                change.persist();
+            }
+        }
+        // The draws do not depend on the bytes, since a lock file has the id of the real process.
+        double share = random.pick(0.0, random.nextDouble(), 1.0);
+        int same = Arrays.mismatch(node.durableBytes, node.bytes);
+        if (same >= 0 && share > 0) {
+            node.durableBytes = Arrays.copyOf(node.bytes, same + (int) (share * (node.bytes.length - same)));
+        }
+        List.copyOf(node.durableNames.values()).forEach(child -> persistSome(child, random));
+    }
+
+    /** @param loaded the first name of each file so far, to which its other names become links */
+    private void load(Path path, Node directory, Map<Node, Path> loaded) throws IOException {
+        for (Map.Entry<String, Node> entry : directory.durableNames.entrySet()) {
+            Path child = path.resolve(entry.getKey());
+            Node node = entry.getValue();
+            Path first = loaded.putIfAbsent(node, child);
+            if (node.isDirectory) {
+                load(write(child, () -> Files.createDirectory(child)), node, loaded);
+            } else if (first == null) {
+                sync(write(child, () -> Files.write(child, node.durableBytes)));
+            } else {
+                link(child, first);
+            }
+        }
+        sync(path);
+    }
+
+    private @Nullable Node find(Path path) {
+        Node node = root;
+        for (Path name : path.normalize()) {
+            node = node == null ? null : node.names.get(name.toString());
+        }
+        return node;
+    }
+
+    private Node nodeOf(Path path) {
+        return Objects.requireNonNull(find(path), path::toString);
+    }
+
+    private Node parentOf(Path path) {
+        return nodeOf(Objects.requireNonNull(path.getParent()));
+    }
+
+    private static String nameOf(Path path) {
+        return String.valueOf(path.getFileName());
+    }
+}
