@@ -53,7 +53,6 @@ public final class RecoverCommand extends Subcommand {
     private static final long LOOK_MILLIS = 500;
     private static final long SETTLE_NANOS_MAX = Duration.ofSeconds(20).toNanos();
 
-
     @Mixin
     private final DataOption data = new DataOption();
 

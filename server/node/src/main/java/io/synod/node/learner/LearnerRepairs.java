@@ -99,7 +99,8 @@ public final class LearnerRepairs {
 
     Inspection inspection(LearnerStorage storage, Checkpoints checkpoints, @Nullable MissingCheckpoints fetcher) {
         return scrubber == null ? Inspection.NONE : new StoreInspection(Objects.requireNonNull(storage.retention()),
-                Objects.requireNonNull(checkpoints.store()), maintenance, holdings, scrubber, fetcher, walk.scheduler());
+                Objects.requireNonNull(checkpoints.store()), maintenance, holdings, scrubber, fetcher,
+                walk.scheduler());
     }
 
     /** Returns what this learner and the others hold. */

@@ -38,7 +38,8 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         long last = store.stored();
         for (long next = store.first(); next <= last;) {
             long instance = next;
-            next = Math.max(maintenance.call(() -> store.healing().check(instance)).covered().last() + 1, store.first());
+            next = Math.max(maintenance.call(() -> store.healing().check(instance)).covered().last() + 1,
+                    store.first());
             progress.report("Has checked the store up to instance {} of {}", instance, last);
         }
         var unusedBytes = maintenance.call(store.healing()::checkOtherFiles);
@@ -66,7 +67,8 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         while (isHealing() && scheduler.nanoTime() - endNanos < 0) {
             scheduler.sleep(POLL);
         }
-        InstanceRanges holes = store.damage() == null ? InstanceRanges.NONE : maintenance.call(store.healing()::mendHoles);
+        InstanceRanges holes =
+                store.damage() == null ? InstanceRanges.NONE : maintenance.call(store.healing()::mendHoles);
         if (!holes.isEmpty() && store.snapshots().stream().allMatch(snapshot -> snapshot < holes.last())) {
             throw new IOException("this learner cannot read " + holes.inWords() + ", and has no later snapshot yet");
         }
