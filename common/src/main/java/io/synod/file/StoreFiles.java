@@ -121,7 +121,8 @@ public final class StoreFiles {
         syncDirectory(parentOf(path));
     }
 
-    private static Path parentOf(Path path) {
+    /** Returns the absolute path of the directory that has a file; a root is its own parent. */
+    public static Path parentOf(Path path) {
         return Objects.requireNonNullElse(path.toAbsolutePath().getParent(), path);
     }
 

@@ -156,7 +156,7 @@ public record DataDirectory(Path path) {
                 }
                 return;
             }
-            StoreFiles.createDirectories(path.resolve(HttpProtection.ENTRIES).getParent());
+            StoreFiles.createDirectories(StoreFiles.parentOf(path.resolve(HttpProtection.ENTRIES)));
             if (protection.tokens()) {
                 LocalTokens.makeMissing(path);
             }

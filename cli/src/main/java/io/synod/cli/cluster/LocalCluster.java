@@ -54,7 +54,7 @@ public final class LocalCluster {
      */
     public void start(ServiceName service) throws IOException {
         Path lock = data.startLockFile();
-        StoreFiles.createDirectories(lock.getParent());
+        StoreFiles.createDirectories(StoreFiles.parentOf(lock));
         // The lock of a file keeps other processes out, but not other threads.
         synchronized (LocalCluster.class) {
             try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -96,7 +96,7 @@ public final class NewLogNote {
     private static void write(NodeDescription running, NewLog log, boolean isUnused) throws IOException {
         Path file = file(running);
         Properties former = read(file);
-        StoreFiles.createDirectories(file.getParent());
+        StoreFiles.createDirectories(StoreFiles.parentOf(file));
         List<String> lines = List.of(
                 "# Written for synod recover or synod restore. It wins over the configured values that it supersedes.",
                 "continues=" + log.continuation(), "members=" + NewLog.text(log.members()), "phase1=" + log.phase1(),

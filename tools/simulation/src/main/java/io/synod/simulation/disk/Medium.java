@@ -1,6 +1,5 @@
 package io.synod.simulation.disk;
 
-import com.google.common.jimfs.Jimfs;
 import io.synod.simulation.random.SeededRandom;
 import java.io.IOException;
 import java.io.InputStream;

@@ -43,7 +43,7 @@ public final class UploadedFiles {
     public void put(String name, long bytes, String sha256, InputStream body) throws IOException {
         Path file = resolve(name);
         requireRoom(bytes);
-        StoreFiles.createDirectories(file.getParent());
+        StoreFiles.createDirectories(StoreFiles.parentOf(file));
         if (!write(body, bytes, file).equals(sha256)) {
             Files.delete(file);
             throw ProblemException.badRequest(name + " came with other bytes than its checksum says");

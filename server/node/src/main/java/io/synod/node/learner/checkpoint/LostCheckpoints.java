@@ -48,7 +48,7 @@ final class LostCheckpoints {
         StoreFiles.createDirectories(folder);
         Path aside = fileOf(checkpoint);
         if (Files.notExists(file)) {
-            StoreFiles.createDirectories(file.getParent());
+            StoreFiles.createDirectories(StoreFiles.parentOf(file));
             empty(aside);
         } else if (Files.notExists(aside)) {
             StoreFiles.linkOrCopy(file, aside);
