@@ -124,12 +124,13 @@ services:
       client-0: {condition: service_healthy}
 
   # Prometheus and Grafana run as users of their own, who cannot read their files in a clone that was made with umask 027.
+  # The files are opened only if the folder "deploy" still keeps the host's other users out.
   permissions:
     image: &prometheus prom/prometheus:v3.5.0
     user: root
-    entrypoint: [sh, -c, "find /files ! -perm -004 -exec chmod o+rX {} +"]
+    entrypoint: [sh, -c, "find /deploy -maxdepth 0 ! -perm -001 -exec chmod -R o+rX /deploy/prometheus /deploy/grafana ';'"]
     network_mode: none
-    volumes: ["./deploy/prometheus:/files/prometheus", "./deploy/grafana:/files/grafana"]
+    volumes: ["./deploy:/deploy"]
 
   prometheus:
     image: *prometheus
