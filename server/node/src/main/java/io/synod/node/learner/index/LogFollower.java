@@ -157,7 +157,10 @@ final class LogFollower<T> implements AutoCloseable {
     private Step step() throws IOException {
         if (isOutdated) {
             closeTable();
-            StoreFiles.deleteTree(directory);
+            // An operator's link to a volume that is not mounted yet must stay.
+            if (Files.exists(directory)) {
+                StoreFiles.deleteTree(directory);
+            }
             isOutdated = false;
         }
         T opened = table;
