@@ -1,6 +1,5 @@
 package io.synod.simulation.disk;
 
-import com.google.common.jimfs.Jimfs;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystem;

@@ -2,7 +2,6 @@ package io.synod.simulation.disk;
 
 import static io.synod.simulation.disk.SimulatedPath.unwrap;
 
-import com.google.common.jimfs.Jimfs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
