@@ -29,7 +29,8 @@ class SimulationTests {
     private static final int SEEDS = Seeds.shareOf(1_000);
     private static final int TIGHT_SEEDS = Seeds.shareOf(150);
     private static final int FULL_SEEDS = Seeds.shareOf(40);
-    private static final int STORES_SEEDS = Seeds.shareOf(60);
+    /** Few seeds draw a wrong batch, and the test demands one. */
+    private static final int STORES_SEEDS = Math.max(20, Seeds.shareOf(60));
     private static final int OPERATIONS_SEEDS = Seeds.shareOf(100);
     private static final int STREAMS_SEEDS = Seeds.shareOf(300);
     private static final int RECOVERIES_SEEDS = Seeds.shareOf(100);

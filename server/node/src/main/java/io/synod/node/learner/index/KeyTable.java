@@ -45,7 +45,7 @@ final class KeyTable implements AutoCloseable {
      * Where the value of a key was delivered, and where its entry lies.
      *
      * @param ordinal the place of the entry in its batch
-     * @param uses how many entries with keys the table had seen before
+     * @param uses how often earlier instances had a key, or delivered one that had waited for its turn
      */
     record Place(long instance, int index, long entryInstance, int ordinal, long uses) {}
 
@@ -146,6 +146,8 @@ final class KeyTable implements AutoCloseable {
 
     /** Adds the keys of the next instance to the next commit. */
     void add(Delivered delivered) throws IOException {
+        // The other keys of the same instance may already have pushed a key out of the log's table.
+        long usesBefore = uses.get();
         Map<Numbered, Entry> entries = entriesOf(delivered);
         long segment = segments.getLast().first;
         Numbered before = null;
@@ -155,10 +157,11 @@ final class KeyTable implements AutoCloseable {
             // The values of an append share one number. A value outside the batch has waited for its turn.
             if (entry == null && !value.equals(before) && run.body().offsetIn(delivered.batch()) < 0) {
                 entry = waiting(value);
+                uses.addAndGet(entry == null ? 0 : 1);
             }
             if (entry != null) {
                 engine.put(key(segment, entry.key), ByteBuffer.allocate(4 * Long.BYTES).putLong(delivered.instance())
-                        .putInt(run.firstIndex()).putLong(entry.instance).putInt(entry.ordinal).putLong(uses.get())
+                        .putInt(run.firstIndex()).putLong(entry.instance).putInt(entry.ordinal).putLong(usesBefore)
                         .array());
             }
             before = value;
