@@ -29,6 +29,12 @@
       <groupId>io.synod</groupId>
       <artifactId>synod-storage</artifactId>
     </dependency>
+    <!-- The linters check @GuardedBy, and nothing needs it at run time. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>

@@ -25,6 +25,12 @@
       <groupId>io.synod</groupId>
       <artifactId>synod-common</artifactId>
     </dependency>
+    <!-- The linters check @GuardedBy, and nothing needs it at run time. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>

@@ -9,6 +9,7 @@ open module synod.node {
     requires com.fasterxml.jackson.annotation;
     requires rocksdbjni;
     requires tools.jackson.core;
+    requires static com.google.errorprone.annotations;
     requires static jdk.management;
     requires static org.jspecify;
 

@@ -4,6 +4,7 @@ open module synod.storage {
     requires synod.common;
     // RocksDB's jar has no name of its own, so Java derives this name from the name of the file.
     requires rocksdbjni;
+    requires static com.google.errorprone.annotations;
     requires static org.jspecify;
 
     exports io.synod.logging to synod.embedded, synod.node;
