@@ -17,6 +17,7 @@ import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.repair.Inspection;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.LogEngine;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreReports;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
@@ -88,6 +89,7 @@ class BackupsTests {
     private final DeliveredLog log = new DeliveredLog(100, 1_000_000);
     private final RecordWindow window = new RecordWindow(1, 100, 1_000_000);
     private DurableLearnerStore store;
+    private StoreCopies copies;
     private Backups backups;
 
     private void append(long instance, int bytes) {
@@ -115,7 +117,9 @@ class BackupsTests {
                 new ByteArrayInputStream(new byte[100]));
 
         log.nameLog(LOG);
-        backups = new Backups(OWNER, directory, log, store, new Checkpoints(checkpoints), Inspection.NONE,
+        copies = new StoreCopies(directory, 0, Scheduler.SYSTEM);
+        copies.open();
+        backups = new Backups(OWNER, copies, log, store, new Checkpoints(checkpoints), Inspection.NONE,
                 Scheduler.SYSTEM);
     }
 
@@ -195,7 +199,7 @@ class BackupsTests {
         String path = checkedFile();
         String sound = FileSum.of(directory.resolve(path)).sha256();
         rot(path);
-        backups = new Backups(OWNER, directory, log, store, new Checkpoints(null), Inspection.NONE, Scheduler.SYSTEM);
+        backups = new Backups(OWNER, copies, log, store, new Checkpoints(null), Inspection.NONE, Scheduler.SYSTEM);
 
         assertThat(backups.take("mine").files()).extracting(BackupFile::sha256).contains(sound);
 
@@ -288,5 +292,12 @@ class BackupsTests {
     void aNameThatIsAPathIsRefused() {
         assertRefused(400, () -> backups.release("x/../../store"));
         assertThat(directory.resolve("store")).isNotEmptyDirectory();
+    }
+
+    @Test
+    void aNameIsNoPath() throws InterruptedException {
+        assertThat(backups.take("4f-A").files()).isNotEmpty();
+        assertThatThrownBy(() -> backups.take("a/../../store")).hasMessageContaining("letters, digits and hyphens");
+        assertThat(backups.file("4f-A/../..", "store/identity.properties")).isNull();
     }
 }

@@ -21,6 +21,7 @@ import io.synod.node.learner.HoldingSurvey;
 import io.synod.node.learner.LearnerHost;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.newlog.EndedLogNotes;
+import io.synod.node.newlog.NewLogs;
 import io.synod.node.part.HttpTokens;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
@@ -394,6 +395,11 @@ public final class ServerNode implements AutoCloseable {
     /** Returns the pools of what the callers of this node share. */
     public Sharing sharing() {
         return sharing;
+    }
+
+    /** Returns a new object that takes this node into a new log. */
+    public NewLogs newLogs() {
+        return new NewLogs(core, core.description().has(RoleType.LEARNER) ? learner().copies() : null);
     }
 
     public NodeCore core() {

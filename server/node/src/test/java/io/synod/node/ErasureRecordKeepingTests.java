@@ -154,7 +154,7 @@ class ErasureRecordKeepingTests {
             write(cluster, "kept", "orders");
             Backups backups = cluster.node(FIRST).learner().backups();
             BackupManifest backup = backups.take("copy");
-            NewLogs logs = new NewLogs(cluster.node(FIRST).core());
+            NewLogs logs = cluster.node(FIRST).newLogs();
             for (BackupFile file : backup.files()) {
                 try (InputStream in = Files.newInputStream(Objects.requireNonNull(backups.file("copy", file.path())))) {
                     logs.put(file.path(), file.bytes(), Objects.requireNonNull(file.sha256()), in);
@@ -183,7 +183,7 @@ class ErasureRecordKeepingTests {
             NewLog next = newLog(cluster, new Continuation(learner.log().logId(), learner.log().last()));
             write(cluster, "later", "user-17");
             erase(cluster, "user-17");
-            NewLogs logs = new NewLogs(cluster.node(FIRST).core());
+            NewLogs logs = cluster.node(FIRST).newLogs();
             logs.halt(next, NewLogs.LearnerData.OWN);
             cluster.stop(FIRST);
             Files.delete(directory.resolve(FIRST + "/learner/store/erasures"));

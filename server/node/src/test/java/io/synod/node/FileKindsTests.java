@@ -48,7 +48,7 @@ class FileKindsTests {
             found.addAll(kindsIn(directory));
 
             ServerNode node = cluster.node("replica-0");
-            NewLogs logs = new NewLogs(node.core());
+            NewLogs logs = node.newLogs();
             Continuation shorter = new Continuation(learner.log().logId(), last - 1);
             NewLog next = new NewLog(shorter, node.core().description().cluster().addresses(), 1, 1, null);
             logs.halt(next, NewLogs.LearnerData.OWN);

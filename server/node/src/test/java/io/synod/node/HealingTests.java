@@ -14,7 +14,7 @@ import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.LogEngine;
-import io.synod.node.learner.storage.Remnants;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.StreamPages;
@@ -171,7 +171,7 @@ class HealingTests {
             cluster.start(1);
 
             assertThat(cluster.read(1)).isEqualTo(log);
-            until(() -> Remnants.in(cluster.data(1)).isEmpty());
+            until(() -> StoreCopies.remnantsIn(cluster.data(1)).isEmpty());
         }
     }
 

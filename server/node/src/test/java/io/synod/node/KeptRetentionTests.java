@@ -247,9 +247,9 @@ class KeptRetentionTests {
     }
 
     /** Gives the first learner's backup to the second learner, and returns the note that it would start with. */
-    private Path stagedNote(InProcessCluster cluster, BackupManifest backup) throws IOException {
+    private Path stagedNote(InProcessCluster cluster, BackupManifest backup) throws Exception {
         Backups backups = cluster.node(FIRST).learner().backups();
-        NewLogs logs = new NewLogs(cluster.node(SECOND).core());
+        NewLogs logs = cluster.node(SECOND).newLogs();
         for (BackupFile file : backup.files()) {
             try (InputStream in = Files.newInputStream(Objects.requireNonNull(backups.file("copy", file.path())))) {
                 logs.put(file.path(), file.bytes(), Objects.requireNonNull(file.sha256()), in);

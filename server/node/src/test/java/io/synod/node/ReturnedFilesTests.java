@@ -6,7 +6,7 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.file.StoreFiles;
-import io.synod.node.learner.storage.Remnants;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.protocol.InstanceRanges;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +50,7 @@ class ReturnedFilesTests {
 
     private static void stopOnceTidy(DamagedCluster cluster) throws IOException {
         until(() -> Files.notExists(cluster.data(0).resolve("store/dropped"))
-                && Remnants.in(cluster.data(0)).isEmpty());
+                && StoreCopies.remnantsIn(cluster.data(0)).isEmpty());
         cluster.stop(0);
         assertThat(cluster.filesWith(0, eventOf("kept"))).hasSize(1);
     }
@@ -104,7 +104,7 @@ class ReturnedFilesTests {
             startWithoutAndThenWith(cluster, cluster.filesWith(0, "snapshots").stream()
                     .filter(file -> file.toString().endsWith(".sst")).toList());
 
-            until(() -> Remnants.in(cluster.data(0)).isEmpty());
+            until(() -> StoreCopies.remnantsIn(cluster.data(0)).isEmpty());
             assertThat(cluster.read(0)).isEqualTo(retained);
         }
     }
@@ -183,7 +183,7 @@ class ReturnedFilesTests {
             Files.move(foreign, file);
             cluster.start(0);
 
-            until(() -> Remnants.in(cluster.data(0)).isEmpty());
+            until(() -> StoreCopies.remnantsIn(cluster.data(0)).isEmpty());
             assertThat(cluster.holding(0).holes()).isEqualTo(holes);
         }
     }

@@ -12,7 +12,6 @@ import io.synod.cluster.property.PropertyValues;
 import io.synod.node.ServerNode;
 import io.synod.node.api.OperatorApi;
 import io.synod.node.http.Binding;
-import io.synod.node.newlog.NewLogs;
 import io.synod.node.part.NodeDescription;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.udp.UdpEndpoint;
@@ -112,7 +111,7 @@ public class NodeConfiguration {
 
     @Bean
     NewLogHandlers newLogHandlers(ServerNode node, ObjectProvider<Restart> restart) {
-        return new NewLogHandlers(new NewLogs(node.core()), restart.getIfAvailable());
+        return new NewLogHandlers(node.newLogs(), restart.getIfAvailable());
     }
 
     @Bean

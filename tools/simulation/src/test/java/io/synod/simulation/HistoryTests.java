@@ -41,7 +41,8 @@ class HistoryTests {
                 Arguments.of("removes the last copy", Removals.class.getName(), "RemovalGuard.objection", "K7: "),
                 Arguments.of("never heals", HEALER, "HealingStep.next", "K9: "),
                 Arguments.of("never scrubs", "io.synod.node.learner.repair.Scrubber", "Scrub.isDue", "K(9|10): "),
-                Arguments.of("goes back without a remnant", "io.synod.node.learner.storage.Remnants", "Remnants.keep",
+                Arguments.of("goes back without a remnant", "io.synod.node.learner.storage.LogLoading",
+                        "LogLoading.keepRemnant",
                         "K8: "),
                 Arguments.of("heals with erased values", "io.synod.node.learner.repair.ErasureWalk",
                         "ErasurePass.visit", "E2: .* writes back"));

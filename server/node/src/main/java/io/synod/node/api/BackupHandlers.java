@@ -45,7 +45,7 @@ final class BackupHandlers {
         }
     }
 
-    void file(Request request) throws IOException {
+    void file(Request request) throws IOException, InterruptedException {
         Path file = backups.file(request.text("copy"), request.text("path"));
         if (file == null) {
             throw ProblemException.notFound(ProblemType.NOT_FOUND,

@@ -13,6 +13,7 @@ import io.synod.health.ServiceReport;
 import io.synod.node.http.Call;
 import io.synod.node.http.Request;
 import io.synod.node.learner.RepairCalls;
+import io.synod.node.learner.storage.StoreCopy;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import java.io.IOException;
@@ -54,8 +55,9 @@ public final class RepairApi {
             .body(Call.Content.bytes(Call.BYTES))
             .answer(204, "The file is stored")
             .handledBy(served -> request -> {
-                served.learner().repairCalls().offered().put(request.text("repair"), request.text("file"),
-                        request.number("bytes"), request.text("sha256"), request.body());
+                try (StoreCopy copy = served.learner().repairCalls().copyOf(request.text("repair"))) {
+                    copy.put(request.text("file"), request.number("bytes"), request.text("sha256"), request.body());
+                }
                 request.empty(HttpURLConnection.HTTP_NO_CONTENT);
             });
 
@@ -68,7 +70,7 @@ public final class RepairApi {
         switch (request.text("step")) {
             case "begin" -> {
                 request.audit("repair from " + ServiceReport.quoted(request.text("store")));
-                request.json(new RepairStep(calls.offered().begin(repair, request.text("store"),
+                request.json(new RepairStep(calls.begin(repair, request.text("store"),
                         request.text("fingerprint"), request.number("bytes")), "", "", true));
             }
             case "fill" -> {
@@ -77,7 +79,7 @@ public final class RepairApi {
                 request.json(filled);
             }
             case "end" -> {
-                calls.offered().end(repair);
+                calls.end(repair);
                 request.empty(HttpURLConnection.HTTP_NO_CONTENT);
             }
             default -> throw ProblemException.badRequest("step must be begin, fill or end");

@@ -6,7 +6,6 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
-import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.StreamCopies;
 import io.synod.node.learner.index.StreamIndex;
@@ -16,6 +15,7 @@ import io.synod.node.learner.repair.ErasureWalk;
 import io.synod.node.learner.repair.Maintenance.Job;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.policy.erasure.ErasurePass;
 import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.policy.repair.MaintenanceQueue.Lane;
@@ -56,7 +56,7 @@ final class Eraser implements AutoCloseable {
     private final LearnerStore store;
     private final Checkpoints checkpoints;
     private final StreamIndex index;
-    private final Backups backups;
+    private final StoreCopies copies;
     private final KeptErasures record;
     private final Scheduler scheduler;
     private final LearnerRepairs repairs;
@@ -75,7 +75,7 @@ final class Eraser implements AutoCloseable {
     private boolean isFailureTold;
 
     /** The loop must not run yet. */
-    Eraser(LearnerRepairs repairs, LearnerStore store, Checkpoints checkpoints, Backups backups) {
+    Eraser(LearnerRepairs repairs, LearnerStore store, Checkpoints checkpoints, StoreCopies copies) throws IOException {
         this.repairs = repairs;
         this.walk = repairs.walk();
         this.scheduler = walk.scheduler();
@@ -86,15 +86,15 @@ final class Eraser implements AutoCloseable {
         this.store = store;
         this.checkpoints = checkpoints;
         this.index = walk.index();
-        this.backups = backups;
+        this.copies = copies;
         this.record = walk.record();
-        learner.erased(Math.min(log.erasedThrough(), repairs.erasedInRemnants()));
+        learner.erased(Math.min(log.erasedThrough(), copies.erasedThrough(0, this::wake)));
     }
 
     /** Goes on with the erasures that an earlier process has left, and with all later ones. */
     void start() {
         unfinished.whenBegun(this::wake);
-        if (hasWork() || repairs.erasedInRemnants() < log.erasedThrough()) {
+        if (hasWork()) {
             wake();
         }
     }
@@ -119,21 +119,16 @@ final class Eraser implements AutoCloseable {
                 : Math.clamp(tookNanos, REST_MIN.toNanos(), REST_MAX.toNanos()));
     }
 
-    /** Returns whether the learner has been told that the erasures of all passes so far are finished here. */
+    /** Makes a pass if one is due, tells the learner how far erasures are finished, and returns false on a failure. */
     private boolean step() throws InterruptedException {
         try {
             if (hasWork()) {
                 lastErased = Math.max(lastErased, pass());
             }
-            // A purge makes a remnant of a file that has come back.
-            repairs.openRemnants();
-            // Remnants, and the copy for a running backup, keep the files from before the erasure.
-            long inRemnants = repairs.erasedInRemnants();
-            long through =
-                    Math.min(Math.min(log.erasedThrough(), inRemnants), backups.dropCopiesFromBefore(lastErased));
+            long through = Math.min(log.erasedThrough(), copies.erasedThrough(lastErased, this::wake));
             onLoop(() -> learner.erased(through));
             isFailureTold = false;
-            return through >= lastErased && inRemnants == Long.MAX_VALUE;
+            return true;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
             if (!isFailureTold && !repairs.maintenance().isClosed()) {
                 logger.error("An erasure is not finished here. No reader gets its values, and the learner tries"
@@ -169,13 +164,13 @@ final class Eraser implements AutoCloseable {
         return finished;
     }
 
-    private long rewriteInstances(ErasurePass pass, Erasures erasures, StreamCopies copies)
+    private long rewriteInstances(ErasurePass pass, Erasures erasures, StreamCopies found)
             throws IOException, InterruptedException {
         List<Delivered> group = new ArrayList<>();
         long bytes = 0;
         long count = 0;
         ProgressLog progress = new ProgressLog(logger, scheduler::nanoTime);
-        for (long instance = copies.previous(); instance >= log.first(); instance = copies.previous()) {
+        for (long instance = found.previous(); instance >= log.first(); instance = found.previous()) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }

@@ -57,6 +57,7 @@ import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.NodeIdentity;
 import io.synod.node.part.RolePart;
@@ -205,10 +206,10 @@ public final class LearnerPart implements RolePart {
         this.erasures = new ErasureCalls(role, loop,
                 configuration.reliesOnOtherDisks() ? new DurablePeers(peers) : null, scheduler);
         this.backups = new Backups(new Backups.Owner(configuration.cluster(), configuration.id()),
-                configuration.directory(), log, store, checkpoints,
+                copies(), log, store, checkpoints,
                 repairs.inspection(learner.storage(), checkpoints, fetcher), scheduler);
         this.inherited = new InheritedErasures(erasureRecord, log.erasures(), erasures, scheduler);
-        this.eraser = new Eraser(repairs, store, checkpoints, backups);
+        this.eraser = new Eraser(repairs, store, checkpoints, copies());
         this.checkpointCalls = new CheckpointCalls(log, store, checkpoints);
         this.states = new LogStates(role, loop, log, store, checkpoints);
         this.peerServer = new PeerServer(log, store, checkpoints, peers.seals(), peers.membership(),
@@ -218,7 +219,7 @@ public final class LearnerPart implements RolePart {
         this.outputs = new LearnerOutputs(role, log, store, trims, erasures, erasureRecord, retentionCalls,
                 readIndexes, relays, catchUp, fetcher, host.statusLog());
         this.probe = new LearnerProbe(role, configuration.quorums(), storeProbe());
-        this.repairCalls = new RepairCalls(repairs, store, configuration, scheduler);
+        this.repairCalls = new RepairCalls(repairs, store, copies());
         repairs.informReaders(configuration);
     }
 
@@ -360,6 +361,10 @@ public final class LearnerPart implements RolePart {
 
     public StoreProbe storeProbe() {
         return new LearnerStoreProbe(store(), repairs.holdings());
+    }
+
+    public StoreCopies copies() {
+        return learner.storage().copies();
     }
 
     public CommitTimes commitTimes() {
@@ -526,7 +531,6 @@ public final class LearnerPart implements RolePart {
     @Override
     public void stop() {
         readIndexes.end("the node is about to end");
-        repairCalls.close();
         catchUp.stop();
         repairs.stop();
         if (fetcher != null) {

@@ -16,9 +16,9 @@ import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.learner.repair.Repairer;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.learner.repair.StoreInspection;
+import io.synod.node.learner.storage.CopyReader;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
-import io.synod.node.learner.storage.StoreCopy;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.node.policy.retention.KeptBeginning;
 import io.synod.protocol.InstanceRanges;
@@ -62,11 +62,10 @@ public final class LearnerRepairs {
             // If the loop has no room now, the next attempt asks again.
             var unused = walk.loop().execute(walk.learner()::takeSnapshot);
         }));
-        instances = new MissingInstances(settings.directory(), walk, maintenance, holdings, peers, catchUp,
-                directory -> StoreCopy.open(directory, store.engine(), walk.log().logId(), settings.continuation()),
+        instances = new MissingInstances(storage.copies(), walk, maintenance, holdings, peers, catchUp,
+                directory -> CopyReader.open(directory, store.engine(), walk.log().logId(), settings.continuation()),
                 () -> retention.knowsLimits() && walk.log().isMember()
                         && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
-        instances.openRemnants();
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(), store, checkpoints,
                 walk.record(), maintenance, repairer, walk.scheduler());
@@ -140,22 +139,7 @@ public final class LearnerRepairs {
         return walk;
     }
 
-    /** See {@link MissingInstances#openRemnants}. */
-    void openRemnants() throws IOException {
-        if (instances != null) {
-            instances.openRemnants();
-        }
-    }
-
-    /** See {@link MissingInstances#erasedInRemnants}. */
-    long erasedInRemnants() {
-        return instances == null ? Long.MAX_VALUE : instances.erasedInRemnants();
-    }
-
     void stop() {
         repairer.stop();
-        if (instances != null) {
-            instances.close();
-        }
     }
 }

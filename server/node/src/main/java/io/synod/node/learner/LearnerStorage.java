@@ -8,6 +8,7 @@ import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.MemoryLearnerStore;
 import io.synod.node.learner.storage.RetentionFiles;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.retention.Retention;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param retention null for a learner in memory
  */
 public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatform platform, LearnerStore store,
-        LearnerRecovery recovery, CommitTimes commitTimes, KeptRetention.@Nullable Storage retention) {
+        LearnerRecovery recovery, CommitTimes commitTimes, KeptRetention.@Nullable Storage retention,
+        StoreCopies copies) {
 
     /**
      * Opens the store.
@@ -38,10 +40,12 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
     public static LearnerStorage open(LearnerServiceSettings configuration, LearnerPlatform platform, StorageId fresh,
             Consumer<Runnable> closeLater) {
         CommitTimes commitTimes = new CommitTimes();
+        StoreCopies copies =
+                new StoreCopies(configuration.directory(), configuration.freeBytesMin(), platform.scheduler());
         if (!configuration.isDurable()) {
             LearnerStore store = new MemoryLearnerStore(fresh);
             closeLater.accept(store::close);
-            return new LearnerStorage(configuration, platform, store, store.recover(), commitTimes, null);
+            return new LearnerStorage(configuration, platform, store, store.recover(), commitTimes, null, copies);
         }
         AtomicReference<Retention> cutLimits = new AtomicReference<>(Retention.ALL);
         DurableLearnerStore store = new DurableLearnerStore(configuration.directory(),
@@ -49,16 +53,19 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
                         platform.random()),
                 cutLimits::get, commitTimes, configuration.continuation(), platform.logEngine(), platform.scheduler());
         closeLater.accept(store::close);
+        closeLater.accept(copies::close);
+        LearnerRecovery recovery;
         try {
             // Version 0.6.0 has left a second copy of small values here, and the recovery may need that room.
             StoreFiles.deleteTree(configuration.directory().resolve("backup/stream-excerpts"));
+            recovery = store.recover();
+            copies.open();
         } catch (IOException e) {
-            throw new StoreUnusableException("the excerpts of version 0.6.0 cannot be deleted: " + e, e);
+            throw new StoreUnusableException("the copies that an earlier run has left cannot be deleted: " + e, e);
         }
-        LearnerRecovery recovery = store.recover();
         RetentionFiles files = RetentionFiles.open(configuration.directory(),
                 RetentionLimits.of(configuration.retention().configured()), store.stored() == 0);
         return new LearnerStorage(configuration, platform, store, recovery, commitTimes,
-                new KeptRetention.Storage(store, files, cutLimits::set));
+                new KeptRetention.Storage(store, files, cutLimits::set), copies);
     }
 }

@@ -4,18 +4,20 @@ import io.synod.answer.HistoryStatus;
 import io.synod.answer.ProblemType;
 import io.synod.answer.RepairStep;
 import io.synod.answer.ScrubBegun;
-import io.synod.node.learner.call.OfferedCopy;
-import io.synod.node.learner.call.UploadedFiles;
+import io.synod.backup.StoreListing;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.learner.storage.StoreCopies;
+import io.synod.node.learner.storage.StoreCopy;
 import io.synod.node.policy.repair.Scrub;
 import io.synod.node.problem.ProblemException;
 import io.synod.retention.Holding;
 import io.synod.retention.HoldingLines;
-import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,20 +26,19 @@ import org.jspecify.annotations.Nullable;
 /** Shows a learner's scrub and healing to operators, and takes their requests for both. Thread-safe. */
 public final class RepairCalls {
 
-    private static final Duration SILENCE_MAX = Duration.ofMinutes(1);
     private static final Duration FILL_STEP = Duration.ofSeconds(10);
 
     private final LearnerRepairs repairs;
     private final LearnerStore store;
-    private final @Nullable OfferedCopy offered;
+    private final StoreCopies copies;
+    // Only the thread that has acquired the offered copy uses the following fields.
+    private String repair = "";
+    private @Nullable Path inPlace;
 
-    RepairCalls(LearnerRepairs repairs, LearnerStore store, LearnerServiceSettings settings, Scheduler scheduler)
-            throws IOException {
+    RepairCalls(LearnerRepairs repairs, LearnerStore store, StoreCopies copies) {
         this.repairs = repairs;
         this.store = store;
-        this.offered = !settings.isDurable() ? null
-                : new OfferedCopy(new UploadedFiles(settings.directory().resolve("repairing"), settings.freeBytesMin()),
-                        scheduler, SILENCE_MAX);
+        this.copies = copies;
     }
 
     /** Returns the present state. It waits neither for the loop nor for the disk. */
@@ -74,16 +75,66 @@ public final class RepairCalls {
         return new ScrubBegun(scrubber.request());
     }
 
-    /** Returns the copy from which {@link #fill} takes. */
-    public OfferedCopy offered() {
-        return onDisk(offered);
+    /**
+     * Begins a repair from an operator's copy, in place of any other. The learner reads the copy where it lies if it
+     * sees the same files there.
+     *
+     * @param path where the command sees the copy's store
+     * @param fingerprint that of the command's {@link StoreListing}
+     * @return whether the files must be sent
+     */
+    public boolean begin(String name, String path, String fingerprint, long bytes)
+            throws IOException, InterruptedException {
+        try (StoreCopy copy = offered()) {
+            boolean needsFiles = !sees(path, fingerprint);
+            copy.begin(() -> needsFiles ? repairs.walk().log().erasedThrough() : Long.MAX_VALUE);
+            repair = name;
+            inPlace = needsFiles ? null : Path.of(path);
+            if (needsFiles) {
+                copy.requireRoom(bytes);
+            }
+            return needsFiles;
+        }
+    }
+
+    private static boolean sees(String store, String fingerprint) {
+        try {
+            return StoreListing.of(Path.of(store)).fingerprint().equals(fingerprint);
+        } catch (IOException | InvalidPathException ofAnotherHost) {
+            return false;
+        }
+    }
+
+    private StoreCopy offered() throws InterruptedException {
+        var unused = onDisk(repairs.instances());
+        return copies.acquire(StoreCopy.Kind.OFFERED, "");
+    }
+
+    /** Acquires the copy of a repair that has begun, to which its files are sent. */
+    public StoreCopy copyOf(String name) throws InterruptedException {
+        StoreCopy copy = offered();
+        if (!copy.exists() || !name.equals(repair)) {
+            copy.close();
+            throw ProblemException.conflict(ProblemType.NO_STORE, "this repair has ended, since another has begun, the"
+                    + " learner was restarted, or the command was silent for too long: run the command again");
+        }
+        return copy;
+    }
+
+    /** Ends a repair, unless another has taken its place. */
+    public void end(String name) throws IOException, InterruptedException {
+        try (StoreCopy copy = offered()) {
+            if (name.equals(repair)) {
+                copy.delete();
+            }
+        }
     }
 
     /** Takes what the learner lacks from the offered copy, for some seconds. */
-    public RepairStep fill(String repair) throws InterruptedException {
-        try {
+    public RepairStep fill(String name) throws InterruptedException {
+        try (StoreCopy copy = copyOf(name)) {
             MissingInstances.Filled filled =
-                    offered().read(repair, directory -> onDisk(repairs.instances()).fillFrom(directory, FILL_STEP));
+                    onDisk(repairs.instances()).fillFrom(inPlace == null ? copy.path() : inPlace, FILL_STEP);
             return new RepairStep(false, filled.offered().toString(), filled.gained().toString(), filled.hasMore());
         } catch (IOException | StoreUnusableException e) {
             throw ProblemException.conflict(ProblemType.NO_STORE, String.valueOf(e.getMessage()));
@@ -96,11 +147,5 @@ public final class RepairCalls {
                     "this learner keeps its log in memory (paxos.learner.storage)");
         }
         return part;
-    }
-
-    void close() {
-        if (offered != null) {
-            offered.close();
-        }
     }
 }

@@ -16,12 +16,18 @@ import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.ErasureFile;
 import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.RetentionFiles;
+import io.synod.node.learner.storage.StoreCopies;
+import io.synod.node.learner.storage.StoreCopy;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.protocol.membership.Continuation;
 import io.synod.retention.Retention;
+import io.synod.storage.RocksEngine;
+import io.synod.storage.StoreDirectory;
+import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -63,13 +69,16 @@ public final class NewLogs {
 
     private final NodeCore core;
     private final NodeDescription node;
-    private final StagedBackup staged;
+    private final @Nullable StoreCopies copies;
+    /** What the staged files were found to hold; null while they are not checked. */
+    private @Nullable Continuation checked;
     private @Nullable NewLog haltedFor;
 
-    public NewLogs(NodeCore core) {
+    /** @param copies null for a node without a learner */
+    public NewLogs(NodeCore core, @Nullable StoreCopies copies) {
         this.core = core;
         this.node = core.description();
-        this.staged = new StagedBackup(node);
+        this.copies = copies;
     }
 
     /**
@@ -81,9 +90,13 @@ public final class NewLogs {
     public synchronized void check(NewLog next, long backupBytes) throws IOException {
         requirePossible(next);
         if (node.has(RoleType.LEARNER)) {
-            staged.clear();
-            if (backupBytes > 0) {
-                staged.requireRoom(backupBytes);
+            checked = null;
+            try (StoreCopy staged = staged()) {
+                // No erasure waits for these files, since the new log inherits the erasures (rule E11).
+                staged.begin(() -> Long.MAX_VALUE);
+                if (backupBytes > 0) {
+                    staged.requireRoom(backupBytes);
+                }
             }
         }
     }
@@ -114,21 +127,38 @@ public final class NewLogs {
      * @throws ProblemException if the file is refused
      */
     public synchronized void put(String file, long bytes, String sha256, InputStream body) throws IOException {
-        requireLearner();
-        staged.put(file, bytes, sha256, body);
+        checked = null;
+        try (StoreCopy staged = staged()) {
+            staged.put(file, bytes, sha256, body);
+        }
     }
 
     /**
-     * Reads the backup that was put, and makes it this learner's.
+     * Reads the backup that was put, and makes it this learner's, whichever learner it was taken from. It is
+     * durable on return.
      *
      * @return the protocol level that the backup's log has reached where the new log takes over
-     * @throws ProblemException if it does not hold what the new log takes over
+     * @throws ProblemException if it is of another cluster, or does not hold what the new log takes over
      */
     public synchronized int stage(NewLog next) throws IOException {
-        requireLearner();
-        staged.check(next.continuation(), core.identity().drawStorageId());
-        LogState state = CopyCheck.stateAfter(staged.path(), next.continuation().instance(), LogEngine.ROCKS);
-        RetentionFiles.carryOver(node.learnerDirectory(), staged.path(),
+        Path path = stagedPath();
+        Continuation continuation = next.continuation();
+        Path store = path.resolve(BackupLayout.STORE);
+        String cluster = StoreIdentity.read(store.resolve(StoreDirectory.IDENTITY)).cluster();
+        if (!cluster.equals(node.cluster().name())) {
+            throw ProblemException.conflict(ProblemType.OTHER_LOG,
+                    "the backup is of the cluster '" + cluster + "', and this is '" + node.cluster().name() + "'");
+        }
+        RocksEngine.handOver(store, node.id(), core.identity().drawStorageId());
+        CopyCheck.Held held = CopyCheck.read(path, LogEngine.ROCKS);
+        if (!continuation.ends(held.log()) || held.last() < continuation.instance()) {
+            throw ProblemException.conflict(ProblemType.OTHER_LOG, "the backup holds log " + held.log()
+                    + " up to instance " + held.last() + ", and the new log is to take over " + continuation);
+        }
+        StoreFiles.syncTree(path);
+        checked = continuation;
+        LogState state = CopyCheck.stateAfter(stagedPath(), next.continuation().instance(), LogEngine.ROCKS);
+        RetentionFiles.carryOver(node.learnerDirectory(), stagedPath(),
                 state.retention().streams() == LogRetention.Streams.SPARED ? Retention.ALL.toLimits()
                         : RetentionLimits.DEFAULTS.toChosen());
         return state.nextLevel();
@@ -142,16 +172,28 @@ public final class NewLogs {
      */
     public synchronized StagedLevel carryErasures(NewLog next, int reached) throws IOException {
         carryErasures(next);
-        return CopyCheck.levelToBegin(staged.path(), next.continuation(), reached, LogEngine.ROCKS);
+        return CopyCheck.levelToBegin(stagedPath(), next.continuation(), reached, LogEngine.ROCKS);
     }
 
     private void carryErasures(NewLog next) throws IOException {
-        ErasureFile.carryOver(node.learnerDirectory(), node.continuation(), staged.path(), next.continuation());
+        ErasureFile.carryOver(node.learnerDirectory(), node.continuation(), stagedPath(), next.continuation());
     }
 
-    private void requireLearner() {
-        if (!node.has(RoleType.LEARNER)) {
+    private Path stagedPath() throws IOException {
+        try (StoreCopy staged = staged()) {
+            return staged.path();
+        }
+    }
+
+    private StoreCopy staged() throws IOException {
+        if (copies == null) {
             throw ProblemException.conflict(ProblemType.NO_STORE, "only a learner takes a backup");
+        }
+        try {
+            return copies.acquire(StoreCopy.Kind.STAGED, "");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the node is about to end", e);
         }
     }
 
@@ -173,7 +215,7 @@ public final class NewLogs {
     }
 
     private void requireStaged(NewLog next, LearnerData data) {
-        if (data == LearnerData.BACKUP && node.has(RoleType.LEARNER) && !staged.isCheckedFor(next.continuation())) {
+        if (data == LearnerData.BACKUP && node.has(RoleType.LEARNER) && !next.continuation().equals(checked)) {
             throw ProblemException.conflict(ProblemType.NO_STORE, "no backup is staged here for this new log");
         }
     }
@@ -206,10 +248,13 @@ public final class NewLogs {
         if (node.has(RoleType.LEARNER) && data != LearnerData.OWN) {
             setAside(node.learnerDirectory(), BackupLayout.FOLDERS);
             if (data == LearnerData.BACKUP) {
-                move(staged.path(), node.learnerDirectory(), BackupLayout.FOLDERS);
+                move(stagedPath(), node.learnerDirectory(), BackupLayout.FOLDERS);
                 CheckpointNotes.markAsCopies(node.learnerDirectory().resolve(BackupLayout.CHECKPOINTS));
             }
-            staged.clear();
+            try (StoreCopy staged = staged()) {
+                staged.delete();
+            }
+            checked = null;
         }
         try {
             NewLogNote.write(node, next);

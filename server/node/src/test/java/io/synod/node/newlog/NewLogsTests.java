@@ -67,7 +67,7 @@ class NewLogsTests {
     void storesAreSetAsideOnlyAfterTheNodeHasHaltedForThisLog() throws Exception {
         NewLogs logs;
         try (ServerNode node = ServerNode.start(configuration())) {
-            logs = new NewLogs(node.core());
+            logs = node.newLogs();
             assertThatThrownBy(() -> logs.begin(log(FIRST), NewLogs.LearnerData.OWN))
                     .hasMessageContaining("not halted");
             assertThatThrownBy(() -> logs.halt(log(FIRST), NewLogs.LearnerData.BACKUP))
@@ -112,7 +112,7 @@ class NewLogsTests {
     @Test
     void aLogThatTheNodeCouldNotStartInIsRefusedBeforehand() {
         try (ServerNode node = ServerNode.start(configuration("quorum.trim=2"))) {
-            NewLogs logs = new NewLogs(node.core());
+            NewLogs logs = node.newLogs();
             String continues = FIRST.toString();
             assertThatThrownBy(
                     () -> logs.check(NewLog.parse(continues, "replica-0=" + addresses.get(0), 1, 1, null), 0))
@@ -127,7 +127,7 @@ class NewLogsTests {
     @Test
     void aFileOfABackupStaysInItsFolderAndMustMatchItsChecksum() throws IOException {
         try (ServerNode node = ServerNode.start(configuration())) {
-            NewLogs logs = new NewLogs(node.core());
+            NewLogs logs = node.newLogs();
             for (String wrong : List.of("../store/synced", "store/../../lock", "store", directory + "/file")) {
                 assertThatThrownBy(() -> logs.put(wrong, 3, ABC, bytes("abc")))
                         .hasMessageContaining("must be a path below");

@@ -6,7 +6,7 @@ import io.synod.checkpoint.CheckpointFiles;
 import io.synod.file.StoreFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.LogRecords;
-import io.synod.node.learner.storage.Remnants;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
@@ -178,7 +178,7 @@ public final class LearnerDisk {
 
     /** Looks for remnants, which only a start makes. */
     public void findRemnants() {
-        for (Path remnant : read(() -> Remnants.in(directory))) {
+        for (Path remnant : read(() -> StoreCopies.remnantsIn(directory))) {
             remnants.put(remnant, read(() -> tableIn(remnant.resolve(BackupLayout.STORE).resolve(ENGINE))));
         }
     }

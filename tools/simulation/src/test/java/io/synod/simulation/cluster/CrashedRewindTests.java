@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.file.StoreFiles;
-import io.synod.node.learner.storage.Remnants;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.protocol.ClusterLayout;
 import io.synod.simulation.CalmOptions;
 import io.synod.simulation.RemovedCall;
@@ -66,7 +66,7 @@ class CrashedRewindTests {
     @Test
     @Tag("slow")
     void aRemnantThatIsNotSyncedIsNoticed() throws IOException, ClassNotFoundException {
-        try (var _ = new RemovedCall(Remnants.class.getName(), "StoreFiles.syncTree")) {
+        try (var _ = new RemovedCall(StoreCopies.class.getName(), "StoreFiles.syncTree")) {
             assertThatThrownBy(this::theRemnantOutlastsThePowerCut).hasMessageContaining("the remnant after the crash");
         }
     }

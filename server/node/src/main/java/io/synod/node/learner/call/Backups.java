@@ -14,6 +14,8 @@ import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.LogEngine;
+import io.synod.node.learner.storage.StoreCopies;
+import io.synod.node.learner.storage.StoreCopy;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.runtime.thread.Scheduler;
@@ -26,6 +28,8 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +51,7 @@ public final class Backups {
     private static final Duration ERASURE_MAX = Duration.ofSeconds(20);
     private static final Duration ERASURE_POLL = Duration.ofMillis(10);
 
+    private static final Pattern NAME = Pattern.compile("[0-9A-Za-z-]{0,64}");
     private static final Logger logger = Logger.of(Backups.class);
 
     /** A copy on the disk, the last instance that was durable before it, and the file system's time at its start. */
@@ -67,25 +72,22 @@ public final class Backups {
 
     private final Owner owner;
     private final Inspection inspection;
-    private final BackupCopies copies;
+    private final StoreCopies copies;
+    /** For each copy, the files whose checksums come from an earlier backup. */
+    private final Map<Path, Map<Path, FileSum>> unread = new ConcurrentHashMap<>();
     private final CheckedFiles checked;
     private final DeliveredLog log;
     private final LearnerStore store;
     private final Checkpoints checkpoints;
     private final Scheduler scheduler;
 
-    /**
-     * Deletes the copies that an earlier run left.
-     *
-     * @param directory the learner's data directory
-     */
-    public Backups(Owner owner, Path directory, DeliveredLog log, LearnerStore store, Checkpoints checkpoints,
-            Inspection inspection, Scheduler scheduler) throws IOException {
+    public Backups(Owner owner, StoreCopies copies, DeliveredLog log, LearnerStore store, Checkpoints checkpoints,
+            Inspection inspection, Scheduler scheduler) {
         this.scheduler = scheduler;
         this.owner = owner;
         this.inspection = inspection;
-        this.copies = new BackupCopies(directory.resolve("backup"), scheduler::nanoTime);
-        this.checked = new CheckedFiles(directory.resolve(BackupLayout.STORE));
+        this.copies = copies;
+        this.checked = new CheckedFiles(copies.directory().resolve(BackupLayout.STORE));
         this.log = log;
         this.store = store;
         this.checkpoints = checkpoints;
@@ -108,11 +110,8 @@ public final class Backups {
      * @param withHoles whether the caller heeds the holes of a copy. Another caller could replace a whole backup by it
      */
     public BackupManifest take(String name, boolean withHoles) throws InterruptedException {
-        lock(name);
-        try {
-            return offer(name, withHoles);
-        } finally {
-            copies.unlock(name);
+        try (StoreCopy copy = acquire(name)) {
+            return offer(copy, !name.isEmpty(), withHoles);
         }
     }
 
@@ -122,11 +121,8 @@ public final class Backups {
      * @throws ProblemException if the name is wrong
      */
     public void release(String name) throws InterruptedException {
-        lock(name);
-        try {
-            drop(name);
-        } finally {
-            copies.unlock(name);
+        try (StoreCopy copy = acquire(name)) {
+            drop(copy);
         }
     }
 
@@ -144,14 +140,14 @@ public final class Backups {
         }
     }
 
-    private void lock(String name) throws InterruptedException {
-        if (!BackupCopies.isName(name)) {
+    private StoreCopy acquire(String name) throws InterruptedException {
+        if (!NAME.matcher(name).matches()) {
             throw ProblemException.badRequest("copy is a name of up to 64 letters, digits and hyphens");
         }
-        copies.lock(name);
+        return copies.acquire(StoreCopy.Kind.BACKUP, name);
     }
 
-    private BackupManifest offer(String name, boolean withHoles) throws InterruptedException {
+    private BackupManifest offer(StoreCopy copy, boolean named, boolean withHoles) throws InterruptedException {
         if (!(store instanceof DurableLearnerStore durable)) {
             throw ProblemException.conflict(ProblemType.NO_STORE,
                     "this learner keeps its log in memory (paxos.learner.storage)");
@@ -173,45 +169,46 @@ public final class Backups {
             throw ProblemException.conflict(ProblemType.DAMAGED,
                     "what this learner stored may be wrong: take the copy of another learner");
         }
-        BackupManifest copy;
+        BackupManifest manifest;
         try {
-            copy = copyOrHeal(name, durable);
+            manifest = copyOrHeal(copy, named, durable);
         } catch (IOException e) {
-            drop(name);
+            drop(copy);
             throw e instanceof UnsoundException ? damaged(String.valueOf(e.getMessage()))
                     : ProblemException.unavailable(ProblemType.UNAVAILABLE, "the copy failed: " + e.getMessage());
         }
-        String holes = copy.holes();
+        String holes = manifest.holes();
         if (holes != null && !withHoles) {
-            drop(name);
+            drop(copy);
             throw damaged(InstanceRanges.parse(holes).inWords());
         }
-        return copy;
+        return manifest;
     }
 
     /** The copy shares its files with the store, so the store has the damage that the copy shows. */
-    private BackupManifest copyOrHeal(String name, DurableLearnerStore durable)
+    private BackupManifest copyOrHeal(StoreCopy copy, boolean named, DurableLearnerStore durable)
             throws IOException, InterruptedException {
         try {
-            return copy(name, durable);
+            return copy(copy, named, durable);
         } catch (ResourceExhaustedException e) {
             throw e;
         } catch (IOException e) {
             logger.warn("The store is checked, since the copy for a backup has failed: {}", e.getMessage());
-            drop(name);
+            drop(copy);
             inspection.checkAll();
-            return copy(name, durable);
+            return copy(copy, named, durable);
         }
     }
 
-    private BackupManifest copy(String name, DurableLearnerStore durable) throws IOException, InterruptedException {
+    private BackupManifest copy(StoreCopy copy, boolean named, DurableLearnerStore durable)
+            throws IOException, InterruptedException {
         try {
             inspection.awaitHealing();
         } catch (IOException e) {
             throw new UnsoundException(e);
         }
         awaitErasures();
-        return describe(name, link(name, durable), durable.engine());
+        return describe(named, link(copy, durable), durable.engine());
     }
 
     /** A backup that begins after an erasure must not have the erased values (rule E3). */
@@ -227,13 +224,10 @@ public final class Backups {
         }
     }
 
-    /** See {@link BackupCopies#dropFromBefore}. */
-    public long dropCopiesFromBefore(long erasure) throws IOException {
-        return copies.dropFromBefore(erasure);
-    }
-
-    private synchronized Taken link(String name, DurableLearnerStore durable) throws IOException {
-        Path directory = copies.begin(name, log::erasedThrough);
+    private synchronized Taken link(StoreCopy copy, DurableLearnerStore durable) throws IOException {
+        copy.begin(log::erasedThrough);
+        unread.keySet().removeIf(Files::notExists);
+        Path directory = Files.createDirectories(copy.path());
         FileTime begun = Files.getLastModifiedTime(directory);
         // The checkpoints come first, since one that is stored after the log was copied may lie beyond its end.
         checkpoints.linkForBackup(Files.createDirectory(directory.resolve(BackupLayout.CHECKPOINTS)), log.first());
@@ -242,8 +236,7 @@ public final class Backups {
         return new Taken(directory, stored, begun);
     }
 
-    private BackupManifest describe(String name, Taken copy, LogEngine engine) throws IOException {
-        boolean named = !name.isEmpty();
+    private BackupManifest describe(boolean named, Taken copy, LogEngine engine) throws IOException {
         CopyListing files = new CopyListing(copy.directory(), named ? checked.read() : Map.of(),
                 new ProgressLog(logger, scheduler::nanoTime));
         if (!named && files.newBytes() > UNNAMED_READ_BYTES_MAX) {
@@ -262,7 +255,7 @@ public final class Backups {
         if (named) {
             files.sumRest();
             checked.write(files.checkedBefore(copy.begun()));
-            copies.noteUnread(name, files.unread());
+            unread.put(copy.directory(), files.unread());
         }
         return described(held.first(), held.last(), held.holes(), files.list());
     }
@@ -283,17 +276,23 @@ public final class Backups {
      *
      * @throws ProblemException if the file was damaged after an earlier backup had checked it
      */
-    public @Nullable Path file(String name, String path) {
-        Path directory = copies.use(name);
-        if (directory == null) {
+    public @Nullable Path file(String name, String path) throws InterruptedException {
+        if (!NAME.matcher(name).matches()) {
             return null;
+        }
+        Path directory;
+        try (StoreCopy copy = acquire(name)) {
+            if (!copy.exists()) {
+                return null;
+            }
+            directory = copy.path();
         }
         try {
             Path file = directory.resolve(path).normalize();
             if (!file.startsWith(directory) || !Files.isRegularFile(file)) {
                 return null;
             }
-            FileSum listed = copies.unread(name, file);
+            FileSum listed = unread.getOrDefault(directory, Map.of()).get(file);
             String difference = listed == null || listed.bytes() > REREAD_BYTES_MAX ? "" : listed.difference(file);
             if (!difference.isEmpty()) {
                 String damaged = CopyListing.nameOf(directory, file);
@@ -307,11 +306,12 @@ public final class Backups {
         }
     }
 
-    private void drop(String name) {
+    private void drop(StoreCopy copy) {
         try {
-            copies.drop(name);
+            unread.remove(copy.path());
+            copy.delete();
         } catch (IOException e) {
-            logger.warn("The copy for a backup could not be deleted, and takes room until the next start: {}",
+            logger.warn("The copy for a backup could not be deleted, and takes room for now: {}",
                     e.toString());
         }
     }

@@ -5,20 +5,19 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.view.CatchUpProgress;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.record.LogPart;
-import io.synod.node.learner.storage.StoreCopy;
+import io.synod.node.learner.storage.CopyReader;
 import io.synod.node.policy.erasure.ErasureSpan;
 import io.synod.node.policy.repair.HealingStep;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Holding;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gives a learner what it lacks from a {@link StoreCopy}: holes, the beginning of the log, and the instances that it
+ * Gives a learner what it lacks from a {@link CopyReader}: holes, the beginning of the log, and the instances that it
  * waits for at the end. One thread at a time may take from it.
  */
 final class CopySource {
@@ -32,30 +31,19 @@ final class CopySource {
     private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final int PART_INSTANCES = 1_024;
 
-    private final Path directory;
-    private final StoreCopy copy;
+    private final CopyReader copy;
     private final Healer healer;
     private final ErasureWalk learner;
     private final CatchUpClient catchUp;
     private final LaterErasures later;
     private boolean hasHidden;
 
-    CopySource(Path directory, StoreCopy copy, Healer healer, ErasureWalk learner, CatchUpClient catchUp,
-            LaterErasures later) {
-        this.directory = directory;
+    CopySource(CopyReader copy, Healer healer, ErasureWalk learner, CatchUpClient catchUp, LaterErasures later) {
         this.copy = copy;
         this.healer = healer;
         this.learner = learner;
         this.catchUp = catchUp;
         this.later = later;
-    }
-
-    Path directory() {
-        return directory;
-    }
-
-    StoreCopy copy() {
-        return copy;
     }
 
     /** Takes one part, and returns false if the copy has nothing for the learner now. */
@@ -64,7 +52,7 @@ final class CopySource {
         HealingStep step = healer.nextFromCopy(before);
         // A hole that was found in the copy changes the next step, so that counts as progress too.
         return step == null ? continueLog()
-                : healer.take(step, directory.toString(), copy::read) || !copy.holding().equals(before);
+                : healer.take(step, copy.directory().toString(), copy::read) || !copy.holding().equals(before);
     }
 
     private boolean continueLog() throws IOException, InterruptedException {
@@ -113,8 +101,8 @@ final class CopySource {
         }
     }
 
-    /** Returns the erasures in the copy's instances after one. */
-    List<LogEntry.Erasure> erasuresAfter(long instance) {
+    /** Returns the erasures in a copy's instances after one. */
+    static List<LogEntry.Erasure> erasuresAfter(CopyReader copy, long instance) {
         List<LogEntry.Erasure> erasures = new ArrayList<>();
         Holding held = copy.holding();
         for (long at = Math.max(instance + 1, held.first()); at <= held.last(); at++) {

@@ -1,13 +1,12 @@
 package io.synod.node.learner.repair;
 
-import io.synod.logging.Logger;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
+import io.synod.node.learner.storage.CopyReader;
 import io.synod.node.learner.storage.DroppedFiles;
-import io.synod.node.learner.storage.Remnants;
-import io.synod.node.learner.storage.StoreCopy;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreHealing;
 import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.node.policy.repair.HealingStep;
@@ -18,7 +17,6 @@ import io.synod.retention.Holding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,21 +24,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Fills the holes and the beginning of a learner's stored log: from its memory, from its {@link Remnants}, from the
+ * Fills the holes and the beginning of a learner's stored log: from its memory, from its remnants, from the
  * other learners, and from the copies that an operator names. Thread-safe.
  */
 public final class MissingInstances implements Need {
-
-    /** Opens a copy of a store for this learner. */
-    @FunctionalInterface
-    public interface Opener {
-        StoreCopy open(Path directory) throws IOException;
-    }
 
     /**
      * What has come of filling from a copy.
@@ -51,28 +43,28 @@ public final class MissingInstances implements Need {
      */
     public record Filled(InstanceRanges offered, InstanceRanges gained, boolean hasMore) {}
 
-    private static final Logger logger = Logger.of(MissingInstances.class);
-
     private static final String DROPPED = "dropped files";
 
-    private final Path data;
+    private final StoreCopies copies;
     private final StoreHealing store;
     private final ErasureWalk learner;
     private final DeliveredLog log;
     private final PeerHoldings holdings;
     private final PeerCalls calls;
     private final CatchUpClient catchUp;
-    private final Opener opener;
+    private final CopyReader.Opener opener;
     private final Healer healer;
-    private final Map<String, CopySource> remnants = new ConcurrentSkipListMap<>();
+    private final Map<CopyReader, CopySource> remnantSources = new ConcurrentHashMap<>();
 
     /**
-     * @param data the learner's data directory
+     * Opens the remnants.
+     *
      * @param mayGrow says whether the learner knows its limits, and has room for earlier instances
      */
-    public MissingInstances(Path data, ErasureWalk learner, Maintenance maintenance, PeerHoldings holdings,
-            PeerCalls calls, CatchUpClient catchUp, Opener opener, BooleanSupplier mayGrow) {
-        this.data = data;
+    public MissingInstances(StoreCopies copies, ErasureWalk learner, Maintenance maintenance, PeerHoldings holdings,
+            PeerCalls calls, CatchUpClient catchUp, CopyReader.Opener opener, BooleanSupplier mayGrow)
+            throws IOException {
+        this.copies = copies;
         this.store = Objects.requireNonNull(learner.healing());
         this.learner = learner;
         this.log = learner.log();
@@ -81,21 +73,7 @@ public final class MissingInstances implements Need {
         this.catchUp = catchUp;
         this.opener = opener;
         this.healer = new Healer(store, maintenance, learner, holdings, mayGrow);
-    }
-
-    /** Opens those remnants in the learner's data directory that are not open yet. */
-    public synchronized void openRemnants() throws IOException {
-        for (Path remnant : Remnants.in(data)) {
-            if (remnants.containsKey(remnant.toString()) || Files.notExists(remnant)) {
-                continue;
-            }
-            try {
-                remnants.put(remnant.toString(), new CopySource(remnant, opener.open(remnant), healer, learner, catchUp,
-                        this::erasuresInRemnants));
-            } catch (IOException e) {
-                Remnants.setAside(data, remnant, String.valueOf(e.getMessage()));
-            }
-        }
+        copies.openRemnants(opener);
     }
 
     @Override
@@ -108,7 +86,8 @@ public final class MissingInstances implements Need {
         Stream<String> useful = offers().entrySet().stream().filter(offer -> healer.next(offer.getValue()) != null)
                 .map(Map.Entry::getKey);
         Stream<String> dropped = store.droppedFiles().isEmpty() ? Stream.empty() : Stream.of(DROPPED);
-        return Stream.concat(Stream.concat(remnants.keySet().stream(), useful), dropped).toList();
+        Stream<String> remnants = copies.remnants().stream().map(remnant -> remnant.directory().toString());
+        return Stream.concat(Stream.concat(remnants, useful), dropped).toList();
     }
 
     private Map<String, Holding> offers() {
@@ -124,9 +103,12 @@ public final class MissingInstances implements Need {
             reviewDroppedFiles();
             return false;
         }
-        CopySource remnant = remnants.get(source);
-        if (remnant != null) {
-            return remnant.take() || remnant.beginAtSnapshot() || dropIfSpent(remnant);
+        for (CopyReader remnant : copies.remnants()) {
+            if (remnant.directory().toString().equals(source)) {
+                CopySource giving = remnantSources.computeIfAbsent(remnant,
+                        any -> new CopySource(remnant, healer, learner, catchUp, this::erasuresInRemnants));
+                return giving.take() || giving.beginAtSnapshot() || dropIfSpent(remnant);
+            }
         }
         Holding offered = offers().get(source);
         HealingStep step = offered == null ? null : healer.next(offered);
@@ -143,19 +125,12 @@ public final class MissingInstances implements Need {
     }
 
     /** A remnant goes when the store has all of it that the learner is meant to keep. */
-    private boolean dropIfSpent(CopySource remnant) throws IOException, InterruptedException {
-        if (!healer.isVerified(wantedOf(remnant.copy().holding().sound()))) {
+    private boolean dropIfSpent(CopyReader remnant) throws IOException, InterruptedException {
+        if (!healer.isVerified(wantedOf(remnant.holding().sound()))) {
             return false;
         }
-        remnant.copy().close();
-        if (remnant.copy().hasOtherInstances()) {
-            Remnants.setAside(data, remnant.directory(),
-                    "it has instances of a former log that this log did not take over");
-        } else {
-            Remnants.delete(remnant.directory());
-            logger.info("The store has all that {} had, which is deleted now", remnant.directory());
-        }
-        remnants.remove(remnant.directory().toString());
+        copies.retire(remnant);
+        remnantSources.remove(remnant);
         return true;
     }
 
@@ -168,12 +143,7 @@ public final class MissingInstances implements Need {
             }
         }
         store.reviewDroppedFiles(spent);
-        openRemnants();
-    }
-
-    /** Returns the instance up to which all erasures are carried out in the remnants. */
-    public long erasedInRemnants() {
-        return remnants.values().stream().mapToLong(one -> one.copy().erasedThrough()).min().orElse(Long.MAX_VALUE);
+        copies.openRemnants(opener);
     }
 
     /**
@@ -185,8 +155,8 @@ public final class MissingInstances implements Need {
     public Filled fillFrom(Path directory, Duration time) throws IOException, InterruptedException {
         InstanceRanges before = had();
         long endNanos = calls.scheduler().nanoTime() + time.toNanos();
-        try (StoreCopy copy = opener.open(directory)) {
-            CopySource source = new CopySource(directory, copy, healer, learner, catchUp, this::erasuresElsewhere);
+        try (CopyReader copy = opener.open(directory)) {
+            CopySource source = new CopySource(copy, healer, learner, catchUp, this::erasuresElsewhere);
             boolean hasMore;
             do {
                 hasMore = source.take();
@@ -203,8 +173,8 @@ public final class MissingInstances implements Need {
     }
 
     private List<LogEntry.Erasure> erasuresInRemnants(long after) {
-        return remnants.values().stream().flatMap(one -> one.erasuresAfter(Math.max(after, log.last())).stream())
-                .toList();
+        return copies.remnants().stream()
+                .flatMap(one -> CopySource.erasuresAfter(one, Math.max(after, log.last())).stream()).toList();
     }
 
     private List<LogEntry.Erasure> erasuresElsewhere(long after) throws IOException {
@@ -228,10 +198,5 @@ public final class MissingInstances implements Need {
     /** Returns how many bytes were fetched for that. */
     public long fetchedBytes() {
         return healer.fetchedBytes();
-    }
-
-    /** Closes the remnants. */
-    public void close() {
-        remnants.values().forEach(remnant -> remnant.copy().close());
     }
 }

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  *     engine/                     the MANIFEST and the state records from just before the repair
  * </pre>
  *
- * <p>A file that comes back makes a {@linkplain Remnants remnant} together with that MANIFEST and those records. They
+ * <p>A file that comes back makes a remnant together with that MANIFEST and those records. They
  * prove that it is the same file, and say to which log it belongs and which erasures it lacks. Thread-safe.
  */
 public final class DroppedFiles {
@@ -83,7 +83,7 @@ public final class DroppedFiles {
     }
 
     private List<Path> remnants() throws IOException {
-        return Remnants.in(Objects.requireNonNull(store.toAbsolutePath().getParent()));
+        return StoreCopies.remnantsIn(StoreFiles.parentOf(store));
     }
 
     /** Keeps files of an engine whose files stand still, for the sake of some instances. */
@@ -163,7 +163,7 @@ public final class DroppedFiles {
         for (Path remnant : remnants()) {
             linkAll(EngineFiles.files(remnant.resolve(BackupLayout.STORE).resolve(ENGINE), SST), copy);
         }
-        return finishPartial(store.resolveSibling(Remnants.PREFIX));
+        return finishPartial(StoreCopy.Kind.REMNANT.in(StoreFiles.parentOf(store), ""));
     }
 
     /** Links those of some files into a directory that exist, are not empty, and are not there yet. */

@@ -114,7 +114,7 @@ public final class DurableLearnerStore implements LearnerStore {
      * @param retention how much of the log is kept; it is asked at each snapshot
      * @param commitNanos receives each commit's duration, on the store's thread
      * @param continuation the parts of former logs that the cluster's log takes over; null if there are none. A store
-     *     of a former log is continued, and its instances beyond that part are set aside ({@link SafetyCopy})
+     *     of a former log is continued, and its instances beyond that part are set aside
      * @param scheduler has the store's thread, and the clock from which the age of instances is computed
      */
     public DurableLearnerStore(Path path, StoreIdentity fresh, Supplier<Retention> retention, LongConsumer commitNanos,
@@ -176,7 +176,7 @@ public final class DurableLearnerStore implements LearnerStore {
         if (isContinued(loaded)) {
             loaded = LogLoading.truncated(path, opened, engine, loaded, Objects.requireNonNull(continuation));
         }
-        return LogLoading.withoutEarlyNotes(engine, Remnants.rewound(path, opened, engine, loaded));
+        return LogLoading.withoutEarlyNotes(engine, LogLoading.rewound(path, opened, engine, loaded));
     }
 
     private boolean isContinued(LogTable.Loaded loaded) {

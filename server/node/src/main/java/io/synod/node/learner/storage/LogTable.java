@@ -138,7 +138,7 @@ public interface LogTable extends AutoCloseable {
         return List.of();
     }
 
-    /** Makes {@link Remnants} of the dropped files that have come back, and deletes the folders that are spent. */
+    /** Makes remnants of the dropped files that have come back, and deletes the folders that are spent. */
     default void reviewDroppedFiles(List<DroppedFiles.Folder> spent) throws IOException {}
 
     /** Frees the disk space of cut instances where that is cheap. */

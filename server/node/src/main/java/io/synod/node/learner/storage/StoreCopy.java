@@ -1,139 +1,136 @@
 package io.synod.node.learner.storage;
 
+import io.synod.answer.ProblemType;
 import io.synod.backup.BackupLayout;
-import io.synod.learner.output.Delivered;
-import io.synod.learner.output.LearnerSnapshot;
-import io.synod.node.learner.record.LogPart;
-import io.synod.node.learner.record.LogRecords;
-import io.synod.protocol.InstanceRanges;
-import io.synod.protocol.InstanceRanges.Range;
-import io.synod.protocol.LogId;
-import io.synod.protocol.RoleType;
-import io.synod.protocol.membership.Continuation;
-import io.synod.retention.Holding;
-import io.synod.retention.Retention;
-import io.synod.storage.ResourceExhaustedException;
-import io.synod.storage.StoreIdentity;
+import io.synod.backup.FileSum;
+import io.synod.cluster.property.PaxosProperties;
+import io.synod.file.StoreFiles;
+import io.synod.node.problem.ProblemException;
+import io.synod.storage.StoreDirectory;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.BufferUnderflowException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
- * Reads a learner's store on which no learner runs, such as a backup, and changes none of its files. The copy may be
- * damaged itself, and its holes become known as they are met. Thread-safe.
+ * A copy of a store in a learner's data directory. A thread {@linkplain StoreCopies#acquire acquires} it, and has it
+ * to itself until it calls {@link #close}.
  */
 public final class StoreCopy implements AutoCloseable {
 
-    private final LogTable table;
-    private final LogTable.Loaded loaded;
-    /** The last instance that the copy has in common with the learner's log. */
-    private final long last;
-    private volatile InstanceRanges holes = InstanceRanges.NONE;
-    private boolean isClosed;
+    /** Why a copy exists. That decides its place, and how long it may stay unused. */
+    public enum Kind {
+        /** A former state of the store, which stays until the store has its instances again (rule K11). */
+        REMNANT("remnant-", Long.MAX_VALUE, Long.MAX_VALUE),
+        /** The files that a running backup fetches. */
+        BACKUP("backup/copy-", 60, 2),
+        /** The files that {@code synod repair} has sent. */
+        OFFERED("repairing", 1, 1),
+        /** The files that {@code synod restore} has sent. They wait for the other members, however long that takes. */
+        STAGED("restoring", Long.MAX_VALUE, Long.MAX_VALUE),
+        /** Instances that the log does not take over. Only the operator deletes them, and no erasure reaches them. */
+        SET_ASIDE("set-aside-", Long.MAX_VALUE, Long.MAX_VALUE);
 
-    private StoreCopy(LogTable table, LogTable.Loaded loaded, long last) {
-        this.table = table;
-        this.loaded = loaded;
-        this.last = last;
+        private final String prefix;
+        final long idleNanosMax;
+        final long idleNanosMaxDuringErasure;
+
+        Kind(String prefix, long idleMinutesMax, long idleMinutesMaxDuringErasure) {
+            this.prefix = prefix;
+            this.idleNanosMax = TimeUnit.MINUTES.toNanos(idleMinutesMax);
+            this.idleNanosMaxDuringErasure = TimeUnit.MINUTES.toNanos(idleMinutesMaxDuringErasure);
+        }
+
+        Path in(Path data, String name) {
+            return data.resolve(prefix + name);
+        }
+    }
+
+    private final StoreCopies registry;
+    private final Path path;
+    private final long freeBytesMin;
+
+    StoreCopy(StoreCopies registry, Path path, long freeBytesMin) {
+        this.registry = registry;
+        this.path = path;
+        this.freeBytesMin = freeBytesMin;
+    }
+
+    public Path path() {
+        return path;
     }
 
     /**
-     * Opens a copy.
+     * Deletes what the copy had, and registers it anew. Its directory does not exist on return.
      *
-     * @param directory a backup, a learner's data directory, or the folder {@code store} of one
-     * @param log the log of the learner that reads the copy
-     * @param former what that log takes over from former logs; null for nothing
-     * @throws IOException if there is no such store, or its instances may differ from those of the log
+     * @param erasedThrough supplies the instance after which erasures are to wait for the copy's deletion
      */
-    public static StoreCopy open(Path directory, LogEngine engine, LogId log, @Nullable Continuation former)
-            throws IOException {
-        Path store = Stream.of(directory.resolve(BackupLayout.LEARNER).resolve(BackupLayout.STORE),
-                directory.resolve(BackupLayout.STORE), directory)
-                .filter(one -> Files.exists(one.resolve(BackupLayout.IDENTITY_FILE))).findFirst()
-                .orElseThrow(() -> new IOException(directory + " is neither a backup nor a learner's data directory"));
-        StoreIdentity identity = StoreIdentity.read(store.resolve(BackupLayout.IDENTITY_FILE));
-        if (identity.role() != RoleType.LEARNER) {
-            throw new IOException(directory + " has an acceptor's store, and only a learner's has the history");
+    public void begin(LongSupplier erasedThrough) throws IOException {
+        registry.begin(path, erasedThrough);
+    }
+
+    /** Returns whether the copy was begun, and has been neither deleted nor unused for too long. */
+    public boolean exists() {
+        return registry.exists(path);
+    }
+
+    public void delete() throws IOException {
+        registry.delete(path);
+    }
+
+    /**
+     * Takes one file that a command sends.
+     *
+     * @param name the file's path in the backup
+     * @throws ProblemException if the name is none of a backup, the disk lacks room, or other bytes come than announced
+     */
+    public void put(String name, long bytes, String sha256, InputStream body) throws IOException {
+        Path file = resolve(name);
+        requireRoom(bytes);
+        StoreFiles.createDirectories(StoreFiles.parentOf(file));
+        if (!write(body, bytes, file).equals(sha256)) {
+            Files.delete(file);
+            throw ProblemException.badRequest(name + " came with other bytes than its checksum says");
         }
-        if (!Files.notExists(store.resolve("doubted"))) {
-            throw new IOException("the learner of " + directory + " has stopped because its log may be wrong");
+    }
+
+    /** @throws ProblemException if so many bytes would leave the learner too little room */
+    public void requireRoom(long bytes) throws IOException {
+        if (StoreDirectory.freeBytes(path) - freeBytesMin < bytes) {
+            delete();
+            throw ProblemException.conflict(ProblemType.NO_ROOM, "the disk of " + path.getParent()
+                    + " has no room for " + bytes + " bytes of a backup beside "
+                    + PaxosProperties.LEARNER_FREE_BYTES_MIN);
         }
-        LogTable table = engine.openToRead(store.resolve("engine"), identity);
+    }
+
+    private Path resolve(String name) {
         try {
-            LogTable.Loaded loaded = table.load();
-            boolean isFormer = former != null && former.ends(loaded.logId());
-            if (!isFormer && !loaded.logId().equals(log)) {
-                throw new IOException("it has log " + loaded.logId() + ", and this learner has log " + log);
+            Path file = path.resolve(name).normalize();
+            if (BackupLayout.FOLDERS.stream().map(path::resolve)
+                    .anyMatch(folder -> file.startsWith(folder) && !file.equals(folder))) {
+                return file;
             }
-            return new StoreCopy(table, loaded,
-                    former != null && isFormer ? Math.min(loaded.last(), former.lastOf(loaded.logId()))
-                            : loaded.last());
-        } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {
-            table.close();
-            throw new IOException(directory + " cannot be used: " + e.getMessage(), e);
+        } catch (InvalidPathException e) {
+            // The refusal below also fits a name that this system allows no file to have.
+        }
+        throw ProblemException.badRequest("file must be a path below " + String.join(" or ", BackupLayout.FOLDERS));
+    }
+
+    /** Writes at most so many bytes, and returns their SHA-256. */
+    private static String write(InputStream body, long bytes, Path file) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            return FileSum.ofCopy(body, bytes, out).sha256();
         }
     }
 
-    /** Returns what the copy has of the learner's log. */
-    public Holding holding() {
-        return Holding.onDisk(loaded.first(), last, holes, Retention.ALL);
-    }
-
-    /** Returns whether the copy also has instances of a former log that the learner's log did not take over. */
-    public boolean hasOtherInstances() {
-        return loaded.last() > last;
-    }
-
-    /** Returns the instance up to which all erasures are carried out in the copy. */
-    public long erasedThrough() {
-        return loaded.erasures().isEmpty() ? last : Math.min(last, loaded.erasures().firstKey() - 1);
-    }
-
-    /** Reads the end of a range. If that is damaged, the part is empty, and the {@link #holding} has the whole hole. */
-    public LogPart read(Range range, long bytesMax) {
-        LogPart part = LogPart.read(range, bytesMax, erasedThrough(), this::read);
-        long before = range.last() - 1;
-        while (part.instances().isEmpty() && before >= range.first() && read(before) == null) {
-            before--;
-        }
-        return part;
-    }
-
-    /**
-     * Returns an instance; null if the copy lacks it.
-     *
-     * @throws UncheckedIOException if the copy cannot be read now, which says nothing about the instance
-     */
-    public synchronized @Nullable Delivered read(long instance) {
-        if (isClosed) {
-            throw new UncheckedIOException(new IOException("the copy is closed"));
-        }
-        try {
-            return instance < loaded.first() || instance > last ? null
-                    : LogRecords.read(instance, table.read(instance));
-        } catch (ResourceExhaustedException e) {
-            throw new UncheckedIOException(e);
-        } catch (IOException | IllegalArgumentException e) {
-            holes = holes.union(InstanceRanges.of(instance, instance));
-            return null;
-        }
-    }
-
-    /** Returns the newest snapshot of the learner's log that no erasure has yet to reach; null for none. */
-    public synchronized @Nullable LearnerSnapshot newestSnapshot() throws IOException {
-        Long instance = isClosed ? null : loaded.snapshots().floorKey(erasedThrough());
-        return instance == null ? null : LogRecords.snapshot(instance, table.readSnapshot(instance));
-    }
-
+    /** Releases the copy, which is unused from now on. */
     @Override
-    public synchronized void close() {
-        if (!isClosed) {
-            isClosed = true;
-            table.close();
-        }
+    public void close() {
+        registry.release(path);
     }
 }

@@ -1,0 +1,287 @@
+package io.synod.node.learner.storage;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.synod.file.StoreFiles;
+import io.synod.logging.Logger;
+import io.synod.node.learner.storage.StoreCopy.Kind;
+import io.synod.runtime.thread.ScheduledThread;
+import io.synod.runtime.thread.Scheduler;
+import io.synod.storage.EngineFiles;
+import io.synod.storage.ResourceExhaustedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The registry of the copies in a learner's data directory. A copy keeps files that the store has deleted, so an
+ * erasure is complete only when this registry says so, and the copy of a command that has died is deleted. The static
+ * methods serve a store that is being opened. Thread-safe.
+ */
+public final class StoreCopies implements AutoCloseable {
+
+    /** Writes the files of a copy into an empty directory. */
+    @FunctionalInterface
+    interface Content {
+        void writeTo(Path directory) throws IOException;
+    }
+
+    private static final class Entry {
+        private final Kind kind;
+        private boolean isAcquired;
+        private boolean exists;
+        private long usedNanos;
+        private long erasedThrough = Long.MAX_VALUE;
+
+        private Entry(Kind kind) {
+            this.kind = kind;
+        }
+    }
+
+    static final int BACKUPS_MAX = 16;
+    private static final Logger logger = Logger.of(DurableLearnerStore.class);
+    /** A copy has this name while it is made or deleted, so that it exists whole or not at all. */
+    private static final String PARTIAL = "remnant.partial";
+    private static final Duration CLOSE_MAX = Duration.ofSeconds(1);
+
+    private final Path data;
+    private final long freeBytesMin;
+    private final Scheduler scheduler;
+    private final Map<Path, CopyReader> remnants = new ConcurrentSkipListMap<>();
+    /** The copies that commands use, the least recently used first. */
+    @GuardedBy("this")
+    private final LinkedHashMap<Path, Entry> entries = new LinkedHashMap<>();
+    @GuardedBy("this")
+    private @Nullable ScheduledThread expiry;
+    @GuardedBy("this")
+    private long awaitedErasure;
+    @GuardedBy("this")
+    private Runnable onChange = () -> {};
+    @GuardedBy("this")
+    private boolean isOpen;
+
+    /** @param freeBytesMin how much of the disk the files that are sent must leave free */
+    public StoreCopies(Path data, long freeBytesMin, Scheduler scheduler) {
+        this.data = data;
+        this.freeBytesMin = freeBytesMin;
+        this.scheduler = scheduler;
+    }
+
+    /** Returns the learner's data directory. */
+    public Path directory() {
+        return data;
+    }
+
+    /** Deletes the copies of an earlier process's commands. Only a learner that has locked the directory calls it. */
+    public synchronized void open() throws IOException {
+        Path backups = data.resolve("backup");
+        for (Path left : Files.isDirectory(backups) ? EngineFiles.files(backups, "") : List.of(backups)) {
+            StoreFiles.deleteTree(left);
+        }
+        for (Path left : List.of(Kind.OFFERED.in(data, ""), Kind.STAGED.in(data, ""), data.resolve(PARTIAL),
+                data.resolve("set-aside.forming"))) {
+            StoreFiles.deleteTree(left);
+        }
+        isOpen = true;
+    }
+
+    /** Makes a copy in a data directory, whole or not at all. It is durable on return. */
+    static Path make(Path target, Content content) throws IOException {
+        Path partial = target.resolveSibling(PARTIAL);
+        StoreFiles.deleteTree(partial);
+        content.writeTo(Files.createDirectory(partial));
+        StoreFiles.syncTree(partial);
+        StoreFiles.move(partial, target);
+        return target;
+    }
+
+    /** Lists the remnants in a data directory. */
+    public static List<Path> remnantsIn(Path data) throws IOException {
+        return EngineFiles.files(data, "").stream()
+                .filter(entry -> String.valueOf(entry.getFileName()).matches("remnant-\\d+(-\\d+)?")).toList();
+    }
+
+    /** Leaves a folder with instances to the operator. */
+    static void setAside(Path data, Path folder, String why) throws IOException {
+        Path aside = StoreFiles.unused(Kind.SET_ASIDE.in(data, String.valueOf(folder.getFileName())));
+        StoreFiles.move(folder, aside);
+        logger.warn("A former state of the store stays in {}, since {}. No erasure reaches it, so delete it when nobody"
+                + " needs it", aside, why);
+    }
+
+    /** Opens the remnants that are not open yet, and sets aside those that this learner cannot use. */
+    public synchronized void openRemnants(CopyReader.Opener opener) throws IOException {
+        for (Path remnant : remnantsIn(data)) {
+            if (!remnants.containsKey(remnant)) {
+                try {
+                    remnants.put(remnant, opener.open(remnant));
+                } catch (ResourceExhaustedException e) {
+                    throw e;
+                } catch (IOException e) {
+                    setAside(data, remnant, String.valueOf(e.getMessage()));
+                }
+                onChange.run();
+            }
+        }
+    }
+
+    /** Returns the open remnants, without waiting for the disk. */
+    public List<CopyReader> remnants() {
+        return List.copyOf(remnants.values());
+    }
+
+    /** Ends a remnant from which the store needs nothing more. */
+    public synchronized void retire(CopyReader remnant) throws IOException {
+        remnant.close();
+        if (remnant.hasOtherInstances()) {
+            setAside(data, remnant.directory(), "it has instances of a former log that this log did not take over");
+        } else {
+            if (StoreFiles.exists(remnant.directory())) {
+                StoreFiles.deleteTree(data.resolve(PARTIAL));
+                StoreFiles.move(remnant.directory(), data.resolve(PARTIAL));
+            }
+            StoreFiles.deleteTree(data.resolve(PARTIAL));
+            logger.info("The store has all that {} had, which is deleted now", remnant.directory());
+        }
+        remnants.remove(remnant.directory());
+        onChange.run();
+    }
+
+    /** Returns the copy of a name, which need not exist, and waits while another thread has it. */
+    public synchronized StoreCopy acquire(Kind kind, String name) throws InterruptedException {
+        Path path = kind.in(data, name);
+        while (entries.computeIfAbsent(path, any -> new Entry(kind)).isAcquired) {
+            wait();
+        }
+        entry(path).isAcquired = true;
+        return new StoreCopy(this, path, freeBytesMin);
+    }
+
+    @GuardedBy("this")
+    private Entry entry(Path path) {
+        return Objects.requireNonNull(entries.get(path));
+    }
+
+    synchronized void release(Path path) {
+        Entry entry = Objects.requireNonNull(entries.remove(path));
+        entry.isAcquired = false;
+        entry.usedNanos = scheduler.nanoTime();
+        if (entry.exists) {
+            entries.put(path, entry);
+            wakeExpiry();
+        }
+        notifyAll();
+    }
+
+    synchronized void begin(Path path, LongSupplier erasedThrough) throws IOException {
+        delete(path);
+        List<Path> backups = new ArrayList<>();
+        entries.forEach((other, entry) -> {
+            if (entry.kind == Kind.BACKUP && !entry.isAcquired) {
+                backups.add(other);
+            }
+        });
+        if (entry(path).kind == Kind.BACKUP && backups.size() >= BACKUPS_MAX) {
+            delete(backups.getFirst());
+        }
+        entry(path).exists = true;
+        entry(path).erasedThrough = erasedThrough.getAsLong();
+    }
+
+    synchronized boolean exists(Path path) {
+        return entry(path).exists;
+    }
+
+    synchronized void delete(Path path) throws IOException {
+        StoreFiles.deleteTree(path);
+        Entry entry = entry(path);
+        if (entry.erasedThrough < awaitedErasure) {
+            onChange.run();
+        }
+        entry.exists = false;
+        entry.erasedThrough = Long.MAX_VALUE;
+        if (!entry.isAcquired) {
+            entries.remove(path);
+        }
+    }
+
+    /**
+     * Returns the instance up to which all erasures are carried out in the copies.
+     *
+     * @param erasure the last erasure that the store has carried out. Copies from before it now expire sooner
+     * @param whenChanged runs when the result may have changed, and must not wait
+     */
+    public synchronized long erasedThrough(long erasure, Runnable whenChanged) throws IOException {
+        awaitedErasure = erasure;
+        onChange = whenChanged;
+        long through = entries.values().stream().mapToLong(entry -> entry.erasedThrough).filter(at -> at < erasure)
+                .min().orElse(Long.MAX_VALUE);
+        if (through < erasure) {
+            wakeExpiry();
+        }
+        // A purge makes a remnant of a file that has come back, and nobody may have opened that remnant yet.
+        return isOpen && !remnants.keySet().containsAll(remnantsIn(data)) ? 0
+                : remnants.values().stream().mapToLong(CopyReader::erasedThrough).reduce(through, Math::min);
+    }
+
+    @GuardedBy("this")
+    private void wakeExpiry() {
+        if (expiry == null) {
+            expiry = scheduler.newTask("paxos-store-copies", this::expire);
+            expiry.start();
+        }
+        expiry.unpark();
+    }
+
+    /** Deletes the copies that were unused for too long, and returns the nanoseconds until the next one is. */
+    synchronized long expire() {
+        long nextNanos = Long.MAX_VALUE;
+        for (Path path : List.copyOf(entries.keySet())) {
+            Entry entry = entry(path);
+            long idleNanosMax = entry.erasedThrough < awaitedErasure ? entry.kind.idleNanosMaxDuringErasure
+                    : entry.kind.idleNanosMax;
+            if (entry.isAcquired || idleNanosMax == Long.MAX_VALUE) {
+                continue;
+            }
+            long leftNanos = entry.usedNanos + idleNanosMax - scheduler.nanoTime();
+            try {
+                if (leftNanos <= 0 || !isOpen) {
+                    delete(path);
+                } else {
+                    nextNanos = Math.min(nextNanos, leftNanos);
+                }
+            } catch (IOException e) {
+                logger.error("Delete {}, which may have erased values. The learner cannot: {}", path, e.toString());
+                nextNanos = Math.min(nextNanos, idleNanosMax);
+            }
+        }
+        if (nextNanos < Long.MAX_VALUE && isOpen) {
+            return nextNanos;
+        }
+        expiry = null;
+        return Scheduler.END;
+    }
+
+    /** Closes the remnants, and deletes the copies that expire, at once or after the call that is under way. */
+    @Override
+    public void close() {
+        ScheduledThread last;
+        synchronized (this) {
+            isOpen = false;
+            last = expiry;
+        }
+        remnants.values().forEach(CopyReader::close);
+        if (last != null) {
+            last.unpark();
+            var unused = last.join(CLOSE_MAX);
+        }
+    }
+}
