@@ -20,6 +20,8 @@
     <synod.lint.unnamed>OFF</synod.lint.unnamed>
     <!-- How many bits the tests flip in each kind of file. -->
     <synod.flips>2</synod.flips>
+    <!-- Selects the cases of DamageSweepTests. Without a value, a few of them run. -->
+    <synod.sweep/>
     <!-- Nearly all other modules wait for this one, so a core is free for a second JVM of tests. -->
     <synod.test.forks>2</synod.test.forks>
   </properties>
@@ -94,6 +96,7 @@
             <!-- The file does not have Logback's usual name, or the tests of the services would find it among the fixtures. -->
             <logback.configurationFile>warnings-only.xml</logback.configurationFile>
             <synod.flips>${synod.flips}</synod.flips>
+            <synod.sweep>${synod.sweep}</synod.sweep>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -113,6 +116,7 @@
       <id>long</id>
       <properties>
         <synod.flips>50</synod.flips>
+        <synod.sweep>.</synod.sweep>
       </properties>
     </profile>
   </profiles>

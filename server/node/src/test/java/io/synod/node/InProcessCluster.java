@@ -13,6 +13,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.protocol.message.AcceptorBeacon.Status;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;
@@ -162,6 +163,20 @@ public final class InProcessCluster implements AutoCloseable {
     /** Has all learners serve a call again. */
     public void serve(String path) {
         refusals.remove(path);
+    }
+
+    /** Stops all nodes in good order, and fails if one of them had failed by itself. */
+    public void stopAll() {
+        Map<String, ServerNode> stopped = Map.copyOf(running);
+        stopped.keySet().forEach(this::stop);
+        assertThat(stopped).allSatisfy((name, node) -> assertThat(node.loop().failure()).as(name).isNull());
+    }
+
+    /** Brings back an acceptor that has started without its store, and waits until it votes. */
+    public void rejoin(String name) {
+        until(() -> node(name).acceptor().rejoins().standing().status() == Status.OUT);
+        var _ = node(name).acceptor().rejoins().rejoin();
+        until(() -> node(name).acceptor().rejoins().standing().status() == Status.VOTING);
     }
 
     /** Stops a node in good order. */
