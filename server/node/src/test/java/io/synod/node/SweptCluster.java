@@ -187,11 +187,15 @@ final class SweptCluster implements AutoCloseable {
         try (Stream<Path> files = Files.walk(image.resolve(victim))) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 String kind = victim + "/" + image.resolve(victim).relativize(file).toString().replaceAll("\\d+", "N");
-                kinds.put(kind.endsWith("engine/N.sst") ? kind + ":" + contentOf(file) : kind,
+                kinds.put(isSstFile(file) ? kind + ":" + contentOf(file) : kind,
                         live.resolve(image.relativize(file)));
             }
         }
         return kinds;
+    }
+
+    private static boolean isSstFile(Path file) {
+        return file.toString().matches(".*engine.\\d+\\.sst");
     }
 
     /** An SST file has the name of its column family. */
@@ -216,16 +220,21 @@ final class SweptCluster implements AutoCloseable {
     /** Starts all nodes, demands what this class describes, and returns the outcome in words. */
     String startAndJudge(Path damaged) throws Exception {
         boolean isAlone = learners.size() == 1;
-        List<String> atRisk = isAlone ? eventsIn(image.resolve(live.relativize(damaged))) : List.of();
+        Path whole = image.resolve(live.relativize(damaged));
+        List<String> atRisk = isAlone ? eventsIn(whole) : List.of();
+        // Flushes come at any time, so an SST file may have only keyed values or the erasure.
+        boolean mayLose = !atRisk.isEmpty() || isAlone && isSstFile(whole) && contentOf(whole).equals("other");
+        Collection<Long> due = !mayLose ? log.keySet()
+                : events.keySet().stream().filter(stream -> !atRisk.contains(stream)).map(this::instanceOf).toList();
         List<String> left = eventsIn(damaged);
         members.forEach(nodes::start);
-        requireServed(atRisk);
+        requireServed(due);
         scrub(learner());
-        requireServed(atRisk);
+        requireServed(due);
         eventually("the checkpoint", () -> servesCheckpoint() || isAlone && damaged.toString().endsWith(".checkpoint"));
         List<String> unserved = atRisk.stream().filter(stream -> !serves(instanceOf(stream))).toList();
         String outcome = unserved.isEmpty() ? "serves all events" : "serves all events but " + unserved;
-        if (atRisk.isEmpty()) {
+        if (!mayLose) {
             requireIndexes();
             nodes.start(CLIENT);
             nodes.submit(1);
@@ -249,9 +258,7 @@ final class SweptCluster implements AutoCloseable {
         return Objects.requireNonNull(events.get(stream));
     }
 
-    private void requireServed(List<String> atRisk) {
-        Collection<Long> due = atRisk.isEmpty() ? log.keySet()
-                : events.keySet().stream().filter(stream -> !atRisk.contains(stream)).map(this::instanceOf).toList();
+    private void requireServed(Collection<Long> due) {
         eventually("the sound instances", () -> log.keySet().stream().filter(this::serves).toList().containsAll(due));
     }
 
