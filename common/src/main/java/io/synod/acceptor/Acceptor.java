@@ -153,6 +153,15 @@ public class Acceptor implements Role {
         wallClock = clock;
     }
 
+    /**
+     * Keeps the acceptor out for this whole run, because its store is damaged (rule S10). The acceptor must have an
+     * empty state under a new storage id, and must not have started.
+     */
+    public void startWithoutStore(String damage) {
+        formation.startWithoutStore(damage);
+        announced = status();
+    }
+
     @Override
     public RoleType type() {
         return RoleType.ACCEPTOR;

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>(start)</td><td>VOTING</td><td>the store remembers a formed log</td></tr>
  * <tr><td>(start)</td><td>OUT</td><td>the store belongs to a log that has ended: the configuration says that a new log
  *     continues it</td></tr>
+ * <tr><td>(start)</td><td>OUT</td><td>the store is damaged, and the node runs for its other roles</td></tr>
  * <tr><td>(start)</td><td>FORMING</td><td>otherwise</td></tr>
  * <tr><td>FORMING</td><td>VOTING</td><td>every other acceptor has noted this acceptor's storage id and would form the
  *     same log. A reply counts only if it carries the storage id that this acceptor noted for the sender</td></tr>
@@ -77,6 +78,7 @@ final class LogFormation {
     private final StorageId own;
     /** Whether the store is unusable, because it has failed or belongs to a log that has ended. */
     private boolean storageFailed;
+    private boolean lacksStore;
     /** The learners that have delivered instances of a log other than this acceptor's. */
     private final BitSet learnersElsewhere = new BitSet();
     /** Whether any learner is known to have delivered instances of the log that this acceptor votes in. */
@@ -185,6 +187,10 @@ final class LogFormation {
 
     /** Notes the storage id of another acceptor and sends a reply, whatever the status of this acceptor is. */
     void onForm(int acceptorId, NodeId node, Form form, Effects effects) {
+        if (lacksStore) {
+            // The note would not be durable, and the reply would let emptied acceptors form a second log.
+            return;
+        }
         note(acceptorId, form.storageId(), effects);
         effects.send(node, new FormReply(peers[acceptorId].noted, own, logToName()));
         judge();
@@ -261,6 +267,12 @@ final class LogFormation {
         if (status != Status.OUT) {
             stayOut("its store has failed: " + reason);
         }
+    }
+
+    void startWithoutStore(String damage) {
+        lacksStore = true;
+        storageFailed = true;
+        stayOut(damage);
     }
 
     private boolean isMember(int acceptor) {
@@ -456,7 +468,7 @@ final class LogFormation {
                     "with a phase-2 quorum of all acceptors nothing is decided without the lost store, so no"
                             + " other can take its place";
             case EMPTY_AND_REJOIN -> "its store cannot be used (" + reason
-                    + "): stop it, empty its directory, start it again, and then tell it to rejoin";
+                    + "): " + RejoinRemedy.EMPTYING + ", and then tell it to rejoin";
             case ADD -> "it is not among the members any more: add it to them again";
             case NONE, REJOIN -> switch (status) {
                 case VOTING -> "it votes: there is nothing to rejoin";

@@ -1,5 +1,6 @@
 package io.synod.health;
 
+import io.synod.acceptor.view.RejoinRemedy;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.protocol.ChosenLimits;
@@ -268,11 +269,15 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
                 || view.text(ACCEPTOR + "rejoin/stage").equals(stage));
     }
 
-    /** Returns whether a rejoin command would make the acceptor vote again. */
-    public boolean mayRejoin() {
-        return List.of("REJOIN", "ADD").contains(view.text(ACCEPTOR + "rejoin/remedy"));
+    /** Returns the steps of a rejoin that would make the acceptor vote again; empty if none would. */
+    public String wayBack() {
+        String command = "./synod rejoin acceptor " + id();
+        return switch (view.text(ACCEPTOR + "rejoin/remedy")) {
+            case "REJOIN", "ADD" -> command;
+            case "EMPTY_AND_REJOIN" -> name() + " needs a new store: " + RejoinRemedy.EMPTYING + ", then " + command;
+            default -> "";
+        };
     }
-
     boolean isDiskNearlyFull() {
         return view.flag(ACCEPTOR + "diskNearlyFull");
     }

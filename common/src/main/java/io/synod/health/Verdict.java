@@ -253,9 +253,8 @@ public record Verdict(Level level, String title, String text) {
                     + " Too many acceptors lost their data: ./synod recover begins a new log from what the"
                     + " learners have.";
         }
-        return start + those(now, RoleType.ACCEPTOR, ServiceReport::mayRejoin).stream()
-                .map(acceptor -> " ./synod rejoin acceptor " + acceptor.id() + " brings that one back.")
-                .collect(Collectors.joining());
+        return start + now.with(RoleType.ACCEPTOR).stream().map(ServiceReport::wayBack).filter(way -> !way.isEmpty())
+                .map(way -> " " + way + " brings that one back.").collect(Collectors.joining());
     }
 
     private static boolean isFull(ServiceReport service, ServiceReport leader) {

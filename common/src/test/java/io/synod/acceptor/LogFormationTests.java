@@ -603,7 +603,7 @@ class LogFormationTests {
             assertThat(cluster.view(id).reason()).contains("ended at instance 41");
             assertThat(cluster.view(id).logId()).as("the log that it names to learners").isEqualTo(LogId.UNKNOWN);
             cluster.run(id,
-                    (acceptor, effects) -> assertThat(acceptor.rejoin(1, effects)).contains("empty its directory"));
+                    (acceptor, effects) -> assertThat(acceptor.rejoin(1, effects)).contains("move the folder"));
         }
     }
 

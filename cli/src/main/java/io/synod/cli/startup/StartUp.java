@@ -217,9 +217,9 @@ public final class StartUp {
             if (lacksOthers && service.report().isForming()) {
                 progress.line(service.name() + " votes when all acceptors have been started: " + why);
             } else {
-                faults.add(service.name() + " does not vote: " + why + (!service.report().mayRejoin() ? ""
+                faults.add(service.name() + " does not vote: " + why + (service.report().wayBack().isEmpty() ? ""
                         : quorumLost ? "; too many lost their data, so only ./synod recover helps"
-                                : "; ./synod rejoin acceptor " + service.name().id() + " brings it back"));
+                                : "; " + service.report().wayBack() + " brings it back"));
             }
         }
         return faults;

@@ -18,5 +18,9 @@ public enum RejoinRemedy {
      * acceptors. Rejoining is then impossible: it requires a change of members, and nothing can be decided without the
      * lost store.
      */
-    NEW_CLUSTER
+    NEW_CLUSTER;
+
+    /** How to empty an acceptor. The words name the folder, because a replica's learner must keep its own store. */
+    public static final String EMPTYING =
+            "stop it, move the folder 'store' out of its paxos.acceptor.data-directory, start it again";
 }

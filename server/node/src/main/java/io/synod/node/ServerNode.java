@@ -106,8 +106,10 @@ public final class ServerNode implements AutoCloseable {
 
         // Streams and lambdas are slow at their first use, so the start of a node prefers loops.
         Consumer<Runnable> closeLater = stores::push;
-        var acceptor =
-                description.has(RoleType.ACCEPTOR) ? AcceptorPart.recover(description, identity, closeLater) : null;
+        // No operator's command reaches a node that is alone, so its application must hear of the damage at once.
+        boolean outlivesDamage = description.role() == NodeType.REPLICA && !placement.isAlone();
+        var acceptor = !description.has(RoleType.ACCEPTOR) ? null
+                : AcceptorPart.recover(description, identity, outlivesDamage, closeLater);
         var proposer = description.has(RoleType.PROPOSER) ? ProposerPart.newRole(description, identity) : null;
         var learner =
                 description.has(RoleType.LEARNER) ? LearnerPart.recover(description, identity, closeLater) : null;

@@ -1,6 +1,9 @@
 package io.synod.storage;
 
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -38,6 +41,19 @@ public final class ReadFailures {
             case IOError -> mayPass(message) || message.contains(ABSENT) && FILE.matcher(message).find();
             default -> false;
         };
+    }
+
+    /** Returns whether a failure says nothing about a file's bytes, as with a lock, a permission or a full disk. */
+    static boolean isOfTheHost(@Nullable Throwable failure) {
+        if (failure instanceof RocksDBException rocks) {
+            // An opening reports an SST file that it may not read as corruption, and quotes the real error.
+            String message = String.valueOf(rocks.getMessage());
+            return (rocks.getStatus() != null && rocks.getStatus().getCode() == Status.Code.IOError
+                    || message.contains("IO error")) && !message.contains(ABSENT) && !mayPass(message);
+        }
+        return failure instanceof ResourceExhaustedException || failure instanceof FileNotFoundException
+                || failure instanceof FileSystemException && !(failure instanceof NoSuchFileException)
+                || failure != null && isOfTheHost(failure.getCause());
     }
 
     /** Returns whether the disk failed to give bytes that it may give at another try. */

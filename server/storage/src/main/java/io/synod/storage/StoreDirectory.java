@@ -11,6 +11,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
@@ -162,11 +163,14 @@ public final class StoreDirectory implements AutoCloseable {
         }
         try {
             return StoreIdentity.read(store.resolve(IDENTITY));
+        } catch (NoSuchFileException e) {
+            throw damaged(path, fresh, e.getFile() + " is missing", e);
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
             throw new StoreUnusableException("the store in " + path + " cannot be used: " + e.getMessage()
-                    + "; unless a later version wrote that file, the store is damaged" + wayBack(fresh), e);
+                    + "; unless a later version wrote that file, the store is damaged", wayBack(fresh),
+                    !StoreIdentity.isOfLaterFormat(store.resolve(IDENTITY)), e);
         }
     }
 
@@ -204,7 +208,8 @@ public final class StoreDirectory implements AutoCloseable {
         if (!Files.notExists(failed())) {
             throw new StoreUnusableException("the store in " + path + " must not be used any more: "
                     + StoreFiles.read(failed()).strip()
-                    + " (its files may look complete although their data never reached the disk)" + wayBack(identity));
+                    + " (its files may look complete although their data never reached the disk)",
+                    wayBack(identity), true, null);
         }
     }
 
@@ -213,16 +218,22 @@ public final class StoreDirectory implements AutoCloseable {
      * only because of too many open files, the exception says that instead. No file is changed.
      */
     public StoreUnusableException damaged(String what, @Nullable Throwable cause) {
+        return damaged(path, identity, what, cause);
+    }
+
+    private static StoreUnusableException damaged(Path path, StoreIdentity identity, String what,
+            @Nullable Throwable cause) {
         if (what.contains("Too many open files")) {
             return new StoreUnusableException("the store in " + path + " cannot be opened: " + what
                     + "; raise the limit of open files, and start again", cause);
         }
         return new StoreUnusableException("the store in " + path + " is damaged, and what is left of it is not used: "
-                + what + " (if a file is only missing, put it back and start again)" + wayBack(identity), cause);
+                + what + " (if a file is only missing, put it back and start again)", wayBack(identity),
+                !ReadFailures.isOfTheHost(cause), cause);
     }
 
     /** Returns the advice for an operator whose store is damaged, to be appended to the description of the damage. */
-    private static String wayBack(StoreIdentity identity) {
+    static String wayBack(StoreIdentity identity) {
         return switch (identity.role()) {
             case ACCEPTOR -> "; keep it, start the acceptor on an empty directory, and bring it back with"
                     + " ./synod rejoin acceptor " + identity.id();

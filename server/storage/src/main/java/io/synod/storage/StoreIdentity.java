@@ -109,6 +109,11 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
         return StoreFiles.read(file).lines().anyMatch(("format=" + FIRST_FORMAT)::equals);
     }
 
+    static boolean isOfLaterFormat(Path file) throws IOException {
+        return StoreFiles.read(file).lines().anyMatch(line -> line.matches("format=\\d{1,9}")
+                && Integer.parseInt(line.substring("format=".length())) > Integer.parseInt(FORMAT));
+    }
+
     private static RoleType role(Properties properties) throws IOException {
         for (RoleType role : RoleType.values()) {
             if (properties.containsKey(name(role))) {

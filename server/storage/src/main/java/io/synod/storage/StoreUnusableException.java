@@ -10,11 +10,23 @@ public final class StoreUnusableException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
+    private final @Nullable String damage;
+
+    StoreUnusableException(String problem, String remedy, boolean isDamage, @Nullable Throwable cause) {
+        super(problem + remedy, cause);
+        this.damage = isDamage ? problem : null;
+    }
+
     public StoreUnusableException(String message, @Nullable Throwable cause) {
-        super(message, cause);
+        this(message, "", false, cause);
     }
 
     public StoreUnusableException(String message) {
-        super(message);
+        this(message, null);
+    }
+
+    /** Returns the problem without the remedy if the store is damaged; null if the store may be sound. */
+    public @Nullable String damage() {
+        return damage;
     }
 }

@@ -14,6 +14,7 @@ import io.synod.acceptor.view.AcceptorView;
 import io.synod.cluster.ClusterTiming;
 import io.synod.cluster.SpokenLevels;
 import io.synod.cluster.property.ConfigurationException;
+import io.synod.cluster.property.StorageKind;
 import io.synod.node.acceptor.storage.AcceptorStore;
 import io.synod.node.acceptor.storage.DurableAcceptorStore;
 import io.synod.node.acceptor.storage.MemoryAcceptorStore;
@@ -71,13 +72,30 @@ public final class AcceptorPart implements RolePart {
     /**
      * Opens the acceptor's store and reads the acceptor from it.
      *
+     * @param outlivesDamage whether a damaged store is left as it is, and the acceptor starts without a vote
      * @param closeLater receives the action that closes the store, before anything can fail
-     * @throws StoreUnusableException if the store is in use, damaged, or another node's
+     * @throws StoreUnusableException if the store is in use or another node's, or if damage ends the start
      * @throws ConfigurationException if the store holds more than the properties allow
      */
-    public static Recovered recover(NodeDescription description, NodeIdentity identity, Consumer<Runnable> closeLater) {
+    public static Recovered recover(NodeDescription description, NodeIdentity identity, boolean outlivesDamage,
+            Consumer<Runnable> closeLater) {
+        try {
+            return open(description.properties().get(ACCEPTOR_STORAGE), description, identity, closeLater);
+        } catch (StoreUnusableException e) {
+            String damage = e.damage();
+            if (damage == null || !outlivesDamage) {
+                throw e;
+            }
+            Recovered empty = open(StorageKind.MEMORY, description, identity, closeLater);
+            empty.role().startWithoutStore(damage);
+            return empty;
+        }
+    }
+
+    private static Recovered open(StorageKind kind, NodeDescription description, NodeIdentity identity,
+            Consumer<Runnable> closeLater) {
         CommitTimes commitTimes = new CommitTimes();
-        AcceptorStore store = new TimedAcceptorStore(switch (description.properties().get(ACCEPTOR_STORAGE)) {
+        AcceptorStore store = new TimedAcceptorStore(switch (kind) {
             case DURABLE -> new DurableAcceptorStore(description.acceptorDirectory(), description.cluster().name(),
                     description.id(), identity.drawStorageId(), identity.secureRandom(),
                     description.has(RoleType.PROPOSER) ? description.id() : -1);

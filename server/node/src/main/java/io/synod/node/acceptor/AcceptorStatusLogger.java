@@ -44,8 +44,7 @@ final class AcceptorStatusLogger implements OutputSink {
             case NONE -> "";
             case REJOIN -> "; " + command + " brings it back";
             case ADD -> "; ./synod rejoin acceptor " + id + " adds it to the members again";
-            case EMPTY_AND_REJOIN ->
-                    "; stop it, empty its directory and start it again, then " + command + " brings it back";
+            case EMPTY_AND_REJOIN -> "; " + RejoinRemedy.EMPTYING + ", then " + command + " brings it back";
             case NEW_CLUSTER -> "; with these quorums nobody can rejoin, and only ./synod recover helps";
         };
     }

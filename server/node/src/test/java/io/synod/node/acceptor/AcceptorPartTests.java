@@ -102,7 +102,7 @@ class AcceptorPartTests {
                         "stays out: it has lost what it knew; ./synod rejoin acceptor 1 (POST /actuator/rejoin)"
                                 + " brings it back");
         assertThat(AcceptorStatusLogger.words(1, Status.OUT, "EIO", RejoinRemedy.EMPTY_AND_REJOIN))
-                .contains("empty its directory");
+                .contains("move the folder 'store'");
         assertThat(AcceptorStatusLogger.words(1, Status.OUT, "lost", RejoinRemedy.NEW_CLUSTER))
                 .contains("nobody can rejoin");
     }
