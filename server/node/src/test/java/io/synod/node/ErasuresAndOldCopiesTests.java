@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.node.learner.storage.FileSearch;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.StreamErasures;
 import java.io.IOException;
@@ -107,6 +108,33 @@ class ErasuresAndOldCopiesTests {
             startWithTheList(cluster);
             until(() -> new StreamErasures(cluster.learner(0)).latest().complete());
             assertThat(remnant).doesNotExist();
+            stopWithOnlyTheKeptEvent(cluster);
+        }
+    }
+
+    @Test
+    void e12ARebuiltStoreFindsItsErasuresInTheRemnantAndAppliesThemToAnOutdatedFile() throws Exception {
+        try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
+            cluster.write("kept", ERASED);
+            cluster.settle(0);
+            Path outdated = cluster.filesWith(0, eventOf(ERASED)).getFirst();
+            byte[] bytes = Files.readAllBytes(outdated);
+            cluster.start(0);
+            cluster.erase(ERASED);
+            cluster.nodes.submit(VALUES_OF_A_SNAPSHOT);
+            cluster.trim();
+            List<String> values = cluster.read(0);
+            cluster.stop(0);
+            // Only the outdated file is left of the first instances.
+            assertThat(cluster.filesWith(0, eventOf("kept"))).hasSize(1).allSatisfy(Files::delete);
+            Files.write(outdated, bytes);
+            Files.delete(cluster.data(0).resolve(LIST));
+            Files.delete(cluster.data(0).resolve("store/engine/CURRENT"));
+
+            cluster.start(0);
+            until(() -> StoreCopies.remnantsIn(cluster.data(0)).isEmpty());
+            until(() -> new StreamErasures(cluster.learner(0)).latest().complete());
+            assertThat(cluster.read(0)).isEqualTo(values);
             stopWithOnlyTheKeptEvent(cluster);
         }
     }

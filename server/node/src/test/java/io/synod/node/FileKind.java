@@ -20,6 +20,7 @@ public enum FileKind {
     STORE_IDENTITY("store/identity\\.properties"),
     SYNCED("store/synced"),
     REACHED("store/reached"),
+    LOG_ID("store/log-id"),
     RETENTION("store/retention"),
     CONFIGURED("store/configured"),
     ERASURES("store/erasures"),
@@ -39,8 +40,8 @@ public enum FileKind {
     REFUSAL("store/(failed|damaged)"),
     /** The notes of a learner that goes on. */
     DOUBT("store/(unreadable|doubted)"),
-    /** The note of a log that has ended. It has no bits. */
-    ENDED("store/ended-[0-9a-f]{16}"),
+    /** The note of a log that has ended, and that of a store that was rebuilt. They have no bits. */
+    ENDED("store/(ended-[0-9a-f]{16}|rebuilt-\\d+)"),
     CHECKPOINT("(damaged-)?checkpoints/.*\\.checkpoint"),
     INDEX_SST("stream-index/\\d+\\.sst"),
     INDEX_MANIFEST("stream-index/MANIFEST-\\d+"),

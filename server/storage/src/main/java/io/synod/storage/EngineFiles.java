@@ -8,7 +8,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +49,9 @@ public final class EngineFiles {
     private static final int LAST_PART = 4;
     private static final int MASK_ROTATION = 15;
     private static final int MASK_DELTA = 0xa282ead8;
+    /** The newest files may be deleted already, and a backup may still know their names. */
+    private static final long NUMBERS_SKIPPED = 1_000;
+    private static final Pattern NUMBERED = Pattern.compile("(?:MANIFEST-|OPTIONS-)?(\\d{1,18})(?:\\.sst|\\.log)?");
 
     private EngineFiles() {}
 
@@ -88,6 +94,41 @@ public final class EngineFiles {
         } catch (IOException e) {
             throw new IOException(manifest + " cannot be read: " + e, e);
         }
+    }
+
+    /** Returns the records of a write-ahead log whose parts all match their checksums. The log must not be reused. */
+    static List<byte[]> soundRecords(Path log) throws IOException {
+        List<byte[]> records = new ArrayList<>();
+        ByteArrayOutputStream record = null;
+        try (InputStream in = Files.newInputStream(log)) {
+            for (byte[] bytes; (bytes = in.readNBytes(BLOCK_BYTES)).length > 0;) {
+                ByteBuffer block = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+                for (int at = 0; at + HEADER_BYTES <= bytes.length; at = endOf(block, at)) {
+                    int type = isSound(block, at) && hasPlainType(block, at) ? bytes[at + TYPE_AT] : 0;
+                    record = type == WHOLE || type == FIRST_PART ? new ByteArrayOutputStream()
+                            : type == 0 ? null : record;
+                    if (record != null) {
+                        record.write(bytes, at + HEADER_BYTES, endOf(block, at) - at - HEADER_BYTES);
+                        if (type == WHOLE || type == LAST_PART) {
+                            records.add(record.toByteArray());
+                            record = null;
+                        }
+                    }
+                }
+            }
+        }
+        return records;
+    }
+
+    /** Returns the number in the name of one of RocksDB's files; 0 if it has none. */
+    public static long numberOf(Path file) {
+        Matcher name = NUMBERED.matcher(String.valueOf(file.getFileName()));
+        return name.matches() ? Long.parseLong(name.group(1)) : 0;
+    }
+
+    /** Returns a number that an engine has not given to any file, not even to one that it has deleted again. */
+    public static long unusedNumber(Path directory) throws IOException {
+        return NUMBERS_SKIPPED + files(directory, "").stream().mapToLong(EngineFiles::numberOf).max().orElse(0);
     }
 
     /** Appends a record to the bytes of a MANIFEST, in as many parts as its blocks require. */
@@ -147,16 +188,20 @@ public final class EngineFiles {
     /** Returns the offset of the first record that differs from its checksum; -1 if the block has none. */
     private static int firstBadRecord(ByteBuffer block) {
         for (int at = 0; at + HEADER_BYTES <= block.limit(); at = endOf(block, at)) {
-            if (endOf(block, at) > block.limit()) {
-                return at;
-            }
-            CRC32C crc = new CRC32C();
-            crc.update(block.slice(at + TYPE_AT, endOf(block, at) - at - TYPE_AT));
-            if (masked(crc) != block.getInt(at)) {
+            if (!isSound(block, at)) {
                 return at;
             }
         }
         return -1;
+    }
+
+    private static boolean isSound(ByteBuffer block, int at) {
+        if (endOf(block, at) > block.limit()) {
+            return false;
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(block.slice(at + TYPE_AT, endOf(block, at) - at - TYPE_AT));
+        return masked(crc) == block.getInt(at);
     }
 
     /** Nothing is written after a torn record, and a torn record is not whole at another length either. */

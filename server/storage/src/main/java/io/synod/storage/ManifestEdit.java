@@ -9,8 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Replaces sorted files in the MANIFEST of a closed engine, all or none. RocksDB has no call that drops a file of level
@@ -29,9 +27,6 @@ final class ManifestEdit {
     private static final int END_OF_FIELDS = 1;
     /** Follows a key, and says that it has a value and the sequence number 0. */
     private static final byte[] OLDEST_VALUE = {1, 0, 0, 0, 0, 0, 0, 0};
-    /** The newest files may be deleted already, and a backup may still know their names. */
-    private static final long NUMBERS_SKIPPED = 1_000;
-    private static final Pattern NUMBERED = Pattern.compile("(?:MANIFEST-|OPTIONS-)?(\\d{1,18})(?:\\.sst|\\.log)?");
 
     private record Change(int familyId, List<ListedFile> old, List<ListedFile> fresh) {}
 
@@ -52,12 +47,11 @@ final class ManifestEdit {
         Path manifest = EngineFiles.manifest(directory);
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         records.writeBytes(Files.readAllBytes(manifest));
-        long number = NUMBERS_SKIPPED
-                + EngineFiles.files(directory, "").stream().mapToLong(ManifestEdit::numberOf).max().orElseThrow();
+        long number = EngineFiles.unusedNumber(directory);
         for (Change change : changes) {
             ByteArrayOutputStream edit = new ByteArrayOutputStream();
             put(edit, COLUMN_FAMILY, change.familyId());
-            change.old().forEach(file -> put(edit, DELETED_FILE, file.level(), numberOf(file.path())));
+            change.old().forEach(file -> put(edit, DELETED_FILE, file.level(), EngineFiles.numberOf(file.path())));
             for (ListedFile file : change.fresh()) {
                 StoreFiles.move(file.path(), directory.resolve(String.format(Locale.ROOT, "%06d.sst", number)));
                 putNew(edit, file, number++);
@@ -79,11 +73,6 @@ final class ManifestEdit {
         }
         // The lowest and the highest sequence number are 0, and a field of one byte names the oldest epoch.
         put(edit, 0, 0, EPOCH_FIELD, 1, 1, END_OF_FIELDS);
-    }
-
-    private static long numberOf(Path file) {
-        Matcher name = NUMBERED.matcher(String.valueOf(file.getFileName()));
-        return name.matches() ? Long.parseLong(name.group(1)) : 0;
     }
 
     /** Writes each number in groups of 7 bits, the lowest first. */

@@ -36,7 +36,9 @@ import org.jspecify.annotations.Nullable;
  *     configured              the limits of its configuration that have had their effect
  *     erasures                a learner's record of erasures, once its log has had one
  *     failed                  exists if a commit failed; holds the cause
- *     damaged                 exists if a release up to 0.6.0 has opened the store and cut durable commits off
+ *     damaged                 exists if the engine cannot be trusted to know its files; holds the cause
+ *     log-id                    the log of a learner's store, in case the engine's own record is lost
+ *     rebuilt-N                 empty; exists while a learner's store is filled from {@code remnant-N}
  *     dropped/                the damaged and missing files that a learner's engine no longer lists
  *     ended-LOG               empty; exists if the node was told that this log has ended
  * </pre>
@@ -50,6 +52,12 @@ public final class StoreDirectory implements AutoCloseable {
     @FunctionalInterface
     public interface EngineMaker {
         void make(Path directory, StoreIdentity identity) throws IOException;
+    }
+
+    /** Changes a directory before its store is looked at. */
+    @FunctionalInterface
+    public interface Preparation {
+        void run() throws IOException;
     }
 
     /** The name of the file that holds a store's identity. */
@@ -80,6 +88,11 @@ public final class StoreDirectory implements AutoCloseable {
      * @throws StoreUnusableException if the directory is in use, foreign, damaged, or cannot be used
      */
     public static StoreDirectory open(Path path, StoreIdentity fresh, EngineMaker maker) {
+        return open(path, fresh, maker, () -> {});
+    }
+
+    /** Opens a store as the method above does, after some work under the directory's lock. */
+    public static StoreDirectory open(Path path, StoreIdentity fresh, EngineMaker maker, Preparation preparation) {
         FileChannel guardFile = null;
         FileChannel lockFile = null;
         try {
@@ -90,6 +103,7 @@ public final class StoreDirectory implements AutoCloseable {
             if (StoreFiles.isOfTheSystem(path)) {
                 NativeCode.load(path);
             }
+            preparation.run();
             StoreDirectory directory = new StoreDirectory(path, guardFile, lockFile, identity(path, fresh, maker));
             directory.requireSound(fresh);
             // Earlier releases unpacked the native code there, and a process that was killed left it behind.
@@ -145,10 +159,6 @@ public final class StoreDirectory implements AutoCloseable {
         return "paxos." + StoreIdentity.name(identity.role()) + ".data-directory";
     }
 
-    private static String whose(StoreIdentity identity) {
-        return StoreIdentity.name(identity.role()) + " " + identity.id() + " of cluster '" + identity.cluster() + "'";
-    }
-
     private static String holder(FileChannel lockFile) throws IOException {
         ByteBuffer name = ByteBuffer.allocate(NAME_BYTES_MAX);
         lockFile.read(name, 0);
@@ -194,9 +204,9 @@ public final class StoreDirectory implements AutoCloseable {
     }
 
     private void requireSound(StoreIdentity fresh) throws IOException {
-        if (!whose(identity).equals(whose(fresh))) {
+        if (!identity.owner().equals(fresh.owner())) {
             throw new StoreUnusableException(property(fresh) + " is '" + path + "', which holds the store of "
-                    + whose(identity) + "; this is " + whose(fresh) + ": set another directory. If the store has "
+                    + identity.owner() + "; this is " + fresh.owner() + ": set another directory. If the store has "
                     + "always been this node's, " + file(IDENTITY) + " is damaged" + wayBack(fresh));
         }
         if (!Files.isDirectory(engine())) {

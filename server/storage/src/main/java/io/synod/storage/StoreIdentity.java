@@ -51,6 +51,11 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
                 "tag.high=" + hex(tag.high()), "tag.low=" + hex(tag.low()));
     }
 
+    /** Returns the store's owner, in words. */
+    public String owner() {
+        return name(role) + " " + id + " of cluster '" + cluster + "'";
+    }
+
     /** Returns the name of a role as people write it. */
     static String name(RoleType role) {
         return role.name().toLowerCase(Locale.ROOT);
@@ -84,7 +89,7 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
     }
 
     /** Parses a text as {@link #read} parses a file. */
-    static StoreIdentity parse(String text) throws IOException {
+    public static StoreIdentity parse(String text) throws IOException {
         Properties properties = new Properties();
         try {
             properties.load(new StringReader(text));

@@ -244,7 +244,7 @@ public final class LearnerPart implements RolePart {
     private LearnerRepairs openRepairs(LearnerHost host, PeerCalls peers) {
         role().giveUpHoles(givenUpThrough());
         repairer.add(new MissingOrigins(log, index, peers, origins::save));
-        repairer.add(new MissingErasures(erasureRecord, log, store(), peers));
+        repairer.add(new MissingErasures(erasureRecord, log, store(), copies(), peers));
         PeerHoldings holdings =
                 new PeerHoldings(this::held, role(), host.loop(), log, peers,
                         () -> host.memberships().get().newest().learners().stream().map(Member::id).toList());

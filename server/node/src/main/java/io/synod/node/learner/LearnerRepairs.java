@@ -64,7 +64,7 @@ public final class LearnerRepairs {
         }));
         instances = new MissingInstances(storage.copies(), walk, maintenance, holdings, peers, catchUp,
                 directory -> CopyReader.open(directory, store.engine(), walk.log().logId(), settings.continuation()),
-                () -> retention.knowsLimits() && walk.log().isMember()
+                retention::knowsLimits, () -> walk.log().isMember()
                         && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(), store, checkpoints,

@@ -9,6 +9,7 @@ import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.MemoryLearnerStore;
 import io.synod.node.learner.storage.RetentionFiles;
 import io.synod.node.learner.storage.StoreCopies;
+import io.synod.node.learner.storage.StoreRebuild;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.retention.Retention;
@@ -35,7 +36,7 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
      *
      * @param fresh the id of the store if it is new
      * @param closeLater receives the action that closes the store, before anything can fail
-     * @throws StoreUnusableException if the store is in use, damaged, or another node's
+     * @throws StoreUnusableException if the store is in use, damaged beyond repair, or another node's
      */
     public static LearnerStorage open(LearnerServiceSettings configuration, LearnerPlatform platform, StorageId fresh,
             Consumer<Runnable> closeLater) {
@@ -48,17 +49,23 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
             return new LearnerStorage(configuration, platform, store, store.recover(), commitTimes, null, copies);
         }
         AtomicReference<Retention> cutLimits = new AtomicReference<>(Retention.ALL);
-        DurableLearnerStore store = new DurableLearnerStore(configuration.directory(),
-                StoreIdentity.draw(configuration.cluster(), RoleType.LEARNER, configuration.id(), fresh,
-                        platform.random()),
-                cutLimits::get, commitTimes, configuration.continuation(), platform.logEngine(), platform.scheduler());
+        StoreIdentity identity = StoreIdentity.draw(configuration.cluster(), RoleType.LEARNER, configuration.id(),
+                fresh, platform.random());
+        DurableLearnerStore store = new DurableLearnerStore(configuration.directory(), identity, cutLimits::get,
+                commitTimes, configuration.continuation(), platform.logEngine(), platform.scheduler());
         closeLater.accept(store::close);
         closeLater.accept(copies::close);
         LearnerRecovery recovery;
         try {
             // Version 0.6.0 has left a second copy of small values here, and the recovery may need that room.
             StoreFiles.deleteTree(configuration.directory().resolve("backup/stream-excerpts"));
-            recovery = store.recover();
+            try {
+                recovery = store.recover();
+            } catch (StoreUnusableException refusal) {
+                StoreRebuild.run(refusal, configuration.directory(), identity, configuration.continuation(),
+                        configuration.freeBytesMin());
+                recovery = store.recover();
+            }
             copies.open();
         } catch (IOException e) {
             throw new StoreUnusableException("the copies that an earlier run has left cannot be deleted: " + e, e);

@@ -19,6 +19,7 @@ import io.synod.node.learner.repair.MissingErasures;
 import io.synod.node.learner.repair.Repairer;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.problem.ProblemException;
@@ -66,7 +67,8 @@ class UnavailableStoreTests {
         KeptErasures record = mock(KeptErasures.class);
         when(record.gaps()).thenReturn(List.of(new ErasureRecord.Gap(0, 1)));
         Repairer repairer = new Repairer(() -> PeerAddresses.NONE, Scheduler.SYSTEM);
-        repairer.add(new MissingErasures(record, logWhoseFirstReadFails(), store, mock(PeerCalls.class)));
+        repairer.add(new MissingErasures(record, logWhoseFirstReadFails(), store, mock(StoreCopies.class),
+                mock(PeerCalls.class)));
         repairer.start();
         try {
             await().atMost(WAIT).untilAsserted(() -> verify(record, atLeastOnce()).add(any()));

@@ -55,6 +55,12 @@ final class CopySource {
                 : healer.take(step, copy.directory().toString(), copy::read) || !copy.holding().equals(before);
     }
 
+    /** As {@link #take}, for a remnant. Its end comes first, since the learner delivers nothing new without it. */
+    boolean takeFromRemnant() throws IOException, InterruptedException {
+        hideLaterErasures();
+        return continueLog() || take() || beginAtSnapshot();
+    }
+
     private boolean continueLog() throws IOException, InterruptedException {
         CatchUpProgress progress = learner.loop().call((now, effects) -> learner.learner().progress(), LOOP_NANOS_MAX);
         List<Bytes> batches = new ArrayList<>();
@@ -78,13 +84,12 @@ final class CopySource {
      * Lets a learner that went back to nothing, for want of a snapshot, begin at the snapshot of its own remnant. That
      * deletes no instance (rule K6). Returns whether the learner has done so.
      */
-    boolean beginAtSnapshot() throws IOException {
+    private boolean beginAtSnapshot() throws IOException {
         LearnerSnapshot snapshot =
                 learner.log().last() == 0 && copy.holding().first() > 1 ? copy.newestSnapshot() : null;
         if (snapshot == null) {
             return false;
         }
-        hideLaterErasures();
         // The snapshot may name a former log, which this log has taken over.
         return catchUp.restore(new LearnerSnapshot(snapshot.instance(), learner.log().logId(), snapshot.state()), 1);
     }

@@ -9,6 +9,7 @@ import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.policy.erasure.ErasureRecord.Gap;
 import io.synod.node.policy.erasure.ErasureSpan;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
@@ -17,12 +18,13 @@ import io.synod.protocol.Bytes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Fills the gaps in a learner's record of erasures, from its own log and from the other learners (rule E10). */
-public record MissingErasures(KeptErasures record, DeliveredLog log, LearnerStore store, PeerCalls calls)
-        implements Need {
+/** Fills the gaps in a learner's record of erasures, from its log, its remnants and other learners (rule E10). */
+public record MissingErasures(KeptErasures record, DeliveredLog log, LearnerStore store, StoreCopies copies,
+        PeerCalls calls) implements Need {
 
     @Override
     public Subject subject() {
@@ -82,7 +84,9 @@ public record MissingErasures(KeptErasures record, DeliveredLog log, LearnerStor
             Delivered delivered = isRunning() ? log.unmasked(instance) : null;
             return delivered == null ? null : delivered.batch();
         } catch (RecordDamagedException | ProblemException e) {
-            return null;
+            // A remnant fills no hole while the record has a gap.
+            return copies.remnants().stream().map(remnant -> remnant.read(instance)).filter(Objects::nonNull)
+                    .map(Delivered::batch).findFirst().orElse(null);
         }
     }
 }

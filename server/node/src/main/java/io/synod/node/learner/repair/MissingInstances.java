@@ -54,16 +54,19 @@ public final class MissingInstances implements Need {
     private final CatchUpClient catchUp;
     private final CopyReader.Opener opener;
     private final Healer healer;
+    private final BooleanSupplier hasCaughtUp;
     private final Map<CopyReader, CopySource> remnantSources = new ConcurrentHashMap<>();
 
     /**
      * Opens the remnants.
      *
-     * @param mayGrow says whether the learner knows its limits, and has room for earlier instances
+     * @param hasCaughtUp says whether the learner has caught up since its start, and so knows its limits
+     * @param hasRoom says whether the learner has room for earlier instances
      */
     public MissingInstances(StoreCopies copies, ErasureWalk learner, Maintenance maintenance, PeerHoldings holdings,
-            PeerCalls calls, CatchUpClient catchUp, CopyReader.Opener opener, BooleanSupplier mayGrow)
-            throws IOException {
+            PeerCalls calls, CatchUpClient catchUp, CopyReader.Opener opener, BooleanSupplier hasCaughtUp,
+            BooleanSupplier hasRoom) throws IOException {
+        this.hasCaughtUp = hasCaughtUp;
         this.copies = copies;
         this.store = Objects.requireNonNull(learner.healing());
         this.learner = learner;
@@ -72,7 +75,8 @@ public final class MissingInstances implements Need {
         this.calls = calls;
         this.catchUp = catchUp;
         this.opener = opener;
-        this.healer = new Healer(store, maintenance, learner, holdings, mayGrow);
+        this.healer = new Healer(store, maintenance, learner, holdings,
+                () -> hasCaughtUp.getAsBoolean() && hasRoom.getAsBoolean());
         copies.openRemnants(opener);
     }
 
@@ -107,7 +111,7 @@ public final class MissingInstances implements Need {
             if (remnant.directory().toString().equals(source)) {
                 CopySource giving = remnantSources.computeIfAbsent(remnant,
                         any -> new CopySource(remnant, healer, learner, catchUp, this::erasuresInRemnants));
-                return giving.take() || giving.beginAtSnapshot() || dropIfSpent(remnant);
+                return giving.takeFromRemnant() || dropIfSpent(remnant);
             }
         }
         Holding offered = offers().get(source);
@@ -124,9 +128,15 @@ public final class MissingInstances implements Need {
         return instances.above(unwanted);
     }
 
-    /** A remnant goes when the store has all of it that the learner is meant to keep. */
+    /**
+     * A remnant goes when the store has all of it that the learner is meant to keep. A salvaged store may also have the
+     * damaged bytes of last copies, within its log or after it. Only an erasure outweighs those within (rule K13).
+     */
     private boolean dropIfSpent(CopyReader remnant) throws IOException, InterruptedException {
-        if (!healer.isVerified(wantedOf(remnant.holding().sound()))) {
+        Holding held = remnant.holding();
+        boolean keepsDamage = remnant.isSalvaged() && !log.erasures().hasAnyFrom(remnant.erasedThrough() + 1);
+        if (remnant.isSalvaged() && !hasCaughtUp.getAsBoolean()
+                || !healer.isVerified(wantedOf(keepsDamage ? held.sound().union(held.holes()) : held.sound()))) {
             return false;
         }
         copies.retire(remnant);

@@ -1,8 +1,10 @@
 package io.synod.node.learner.storage;
 
 import io.synod.backup.BackupLayout;
+import io.synod.file.StoreFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
+import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.protocol.InstanceRanges;
@@ -34,15 +36,19 @@ public final class CopyReader implements AutoCloseable {
         CopyReader open(Path directory) throws IOException;
     }
 
+    /** A store that has this file is read file by file, even if RocksDB would open it. */
+    static final String DAMAGED = "damaged";
+    private static final Logger logger = Logger.of(CopyReader.class);
+
     private final Path directory;
-    private final LogTable table;
+    private final LogReader table;
     private final LogTable.Loaded loaded;
     /** The last instance that the copy has in common with the learner's log. */
     private final long last;
     private volatile InstanceRanges holes = InstanceRanges.NONE;
     private boolean isClosed;
 
-    private CopyReader(Path directory, LogTable table, LogTable.Loaded loaded, long last) {
+    private CopyReader(Path directory, LogReader table, LogTable.Loaded loaded, long last) {
         this.directory = directory;
         this.table = table;
         this.loaded = loaded;
@@ -61,29 +67,63 @@ public final class CopyReader implements AutoCloseable {
             throws IOException {
         Path store = Stream.of(directory.resolve(BackupLayout.LEARNER).resolve(BackupLayout.STORE),
                 directory.resolve(BackupLayout.STORE), directory)
-                .filter(one -> Files.exists(one.resolve(BackupLayout.IDENTITY_FILE))).findFirst()
+                .filter(one -> Files.exists(one.resolve(BackupLayout.IDENTITY_FILE))
+                        || Files.isRegularFile(one.resolve(DAMAGED))).findFirst()
                 .orElseThrow(() -> new IOException(directory + " is neither a backup nor a learner's data directory"));
+        if (!Files.notExists(store.resolve("doubted"))) {
+            throw new IOException("the learner of " + directory + " has stopped because its log may be wrong");
+        }
+        CopyReader whole = Files.exists(store.resolve(DAMAGED)) ? null : byEngine(directory, store, engine);
+        CopyReader copy = whole != null ? whole : fileByFile(directory, store, former);
+        LogId named = copy.loaded.logId();
+        if (former != null && former.ends(named)) {
+            return new CopyReader(directory, copy.table, copy.loaded, Math.min(copy.last, former.lastOf(named)));
+        }
+        if (!named.equals(log)) {
+            copy.close();
+            throw new IOException(
+                    directory + " cannot be used: it has log " + named + ", and this learner has log " + log);
+        }
+        return copy;
+    }
+
+    /** Returns null if the engine cannot open the store. */
+    private static @Nullable CopyReader byEngine(Path directory, Path store, LogEngine engine) throws IOException {
         StoreIdentity identity = StoreIdentity.read(store.resolve(BackupLayout.IDENTITY_FILE));
         if (identity.role() != RoleType.LEARNER) {
             throw new IOException(directory + " has an acceptor's store, and only a learner's has the history");
         }
-        if (!Files.notExists(store.resolve("doubted"))) {
-            throw new IOException("the learner of " + directory + " has stopped because its log may be wrong");
-        }
-        LogTable table = engine.openToRead(store.resolve("engine"), identity);
+        LogTable table = null;
         try {
+            table = engine.openToRead(store.resolve("engine"), identity);
             LogTable.Loaded loaded = table.load();
-            boolean isFormer = former != null && former.ends(loaded.logId());
-            if (!isFormer && !loaded.logId().equals(log)) {
-                throw new IOException("it has log " + loaded.logId() + ", and this learner has log " + log);
-            }
-            return new CopyReader(directory, table, loaded,
-                    former != null && isFormer ? Math.min(loaded.last(), former.lastOf(loaded.logId()))
-                            : loaded.last());
+            return new CopyReader(directory, table, loaded, loaded.last());
         } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {
-            table.close();
-            throw new IOException(directory + " cannot be used: " + e.getMessage(), e);
+            if (table != null) {
+                table.close();
+            }
+            if (!StoreFiles.isOfTheSystem(store)) {
+                throw new IOException(directory + " cannot be used: " + e.getMessage(), e);
+            }
+            logger.warn("{} is read file by file, since it cannot be opened: {}", store, e.getMessage());
+            return null;
         }
+    }
+
+    private static CopyReader fileByFile(Path directory, Path store, @Nullable Continuation former) throws IOException {
+        SalvagedLog files = new SalvagedLog(store, former);
+        try {
+            LogTable.Loaded loaded = files.load();
+            return new CopyReader(directory, files, loaded, Math.min(loaded.last(), files.unambiguousThrough()));
+        } catch (IOException | RuntimeException e) {
+            files.close();
+            throw e;
+        }
+    }
+
+    /** Returns whether the copy is read file by file, so that it may have lost more than it knows of. */
+    public boolean isSalvaged() {
+        return table instanceof SalvagedLog;
     }
 
     public Path directory() {
@@ -102,6 +142,9 @@ public final class CopyReader implements AutoCloseable {
 
     /** Returns the instance up to which all erasures are carried out in the copy. */
     public long erasedThrough() {
+        if (isSalvaged()) {
+            return loaded.first() - 1;
+        }
         return loaded.erasures().isEmpty() ? last : Math.min(last, loaded.erasures().firstKey() - 1);
     }
 

@@ -144,7 +144,7 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     private LearnerRecovery open() {
-        StoreDirectory opened = StoreDirectory.open(path, fresh, logEngine::make);
+        StoreDirectory opened = StoreDirectory.open(path, fresh, logEngine::make, () -> StoreRebuild.resume(path));
         directory = opened;
         try {
             return recover(opened, load(opened));

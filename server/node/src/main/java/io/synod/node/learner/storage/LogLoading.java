@@ -60,6 +60,13 @@ final class LogLoading {
             ErasureFile.of(path, former.log(), former).rewrite(former.log(), erasures.inherited(), List.of());
         }
         engine.commit(loaded.commit() + 1, List.of(new LogChange.Truncated(last)));
+        try {
+            engine.mergeTruncation();
+        } catch (IOException e) {
+            log.warn("The instances that were cut off stay in the store's files for now: {}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         return new LogTable.Loaded(loaded.commit() + 1, loaded.logId(), loaded.first(), last,
                 new TreeMap<>(loaded.marks().headMap(last, true)),
                 new TreeMap<>(loaded.snapshots().headMap(last, true)), loaded.erasures());

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
  * The engine operations that a learner's store needs. One thread makes one commit at a time, and any thread may read.
  * One other thread at a time may check, mend, fill, rewrite and purge meanwhile.
  */
-public interface LogTable extends AutoCloseable {
+public interface LogTable extends LogReader {
 
     /**
      * The contents of an engine.
@@ -75,19 +75,11 @@ public interface LogTable extends AutoCloseable {
     void commit(long commit, List<LogChange> changes) throws IOException;
 
     /**
-     * Returns the record of an instance, or an empty array if there is none. A cut instance may still have a record.
-     */
-    byte[] read(long instance) throws IOException;
-
-    /**
      * Reads the record of each instance in a range, so that the engine compares it with its checksum.
      *
      * @throws IOException if a record is missing or damaged
      */
     void requireReadable(long first, long last) throws IOException;
-
-    /** Returns the record of a snapshot, or an empty array if there is none. */
-    byte[] readSnapshot(long instance) throws IOException;
 
     /**
      * Copies the durable state, while commits may go on.
@@ -141,6 +133,9 @@ public interface LogTable extends AutoCloseable {
     /** Makes remnants of the dropped files that have come back, and deletes the folders that are spent. */
     default void reviewDroppedFiles(List<DroppedFiles.Folder> spent) throws IOException {}
 
+    /** Removes from the files what a truncation has dropped, so that they show it to nobody who reads them singly. */
+    default void mergeTruncation() throws IOException, InterruptedException {}
+
     /** Frees the disk space of cut instances where that is cheap. */
     void reclaim(long first);
 
@@ -162,7 +157,4 @@ public interface LogTable extends AutoCloseable {
 
     /** Prepares for closing, so that the next start replays less. It must not be called after a failed commit. */
     void settle();
-
-    @Override
-    void close();
 }

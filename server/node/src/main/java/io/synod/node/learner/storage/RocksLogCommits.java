@@ -9,11 +9,13 @@ import io.synod.node.learner.record.LogRecords;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.retention.Retention.Mark;
+import io.synod.storage.CheckedLines;
 import io.synod.storage.ReadFailures;
 import io.synod.storage.RocksEngine;
 import io.synod.storage.StateCopy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ final class RocksLogCommits implements AutoCloseable {
     private ByteBuffer value = ByteBuffer.allocateDirect(VALUE_BUFFER_BYTES);
     private ByteBuffer snapshotRecord = ByteBuffer.allocateDirect(0);
     private LogId logId = LogId.UNKNOWN;
+    private LogId notedLog = LogId.UNKNOWN;
     /** The first instance that went to the log of writes since the last sorted file was added; 0 if none did. */
     private long firstInMemtable;
     /** A damaged file has kept a sorted file out of this engine. Each try takes seconds, until a mending reopens it. */
@@ -68,8 +71,21 @@ final class RocksLogCommits implements AutoCloseable {
             long last = putEnd(engine, changes);
             state.commit(engine, batch);
             extent.committed(changes, last);
+            noteLog(engine.directory().resolveSibling(SalvagedLog.LOG_ID));
         } finally {
             commits.unlock();
+        }
+    }
+
+    /** No record of an instance names its log, so one damaged state record would make all of them useless. */
+    private void noteLog(Path file) {
+        if (!logId.equals(notedLog)) {
+            notedLog = logId;
+            try {
+                CheckedLines.write(file, List.of(logId.toString()));
+            } catch (IOException e) {
+                logger.warn("{} cannot be written, which matters only if the store is damaged: {}", file, e.toString());
+            }
         }
     }
 

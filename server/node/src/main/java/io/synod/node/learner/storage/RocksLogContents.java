@@ -16,6 +16,7 @@ import io.synod.storage.StateCopy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
@@ -46,18 +47,17 @@ final class RocksLogContents implements AutoCloseable {
         snapshotReader = new RecordReader(engine, SNAPSHOTS, once);
     }
 
-    LogTable.Loaded load(StateCopy state) throws RocksDBException, IOException {
-        long commit = -1;
+    /** Reads the state records. The result has no commit and no snapshots, and ends where those records say. */
+    static LogTable.Loaded parse(Map<byte[], Bytes> state) throws IOException {
+        NavigableMap<Long, Mark> marks = new TreeMap<>();
         long first = 1;
         long durable = 0;
         LogId logId = LogId.UNKNOWN;
         NavigableMap<Long, Bytes> erasures = new TreeMap<>();
-        for (var record : state.records().entrySet()) {
+        for (var record : state.entrySet()) {
             byte[] name = record.getKey();
             byte[] value = record.getValue().toByteArray();
-            if (Arrays.equals(name, RocksEngine.COMMIT)) {
-                commit = engine.identity().tag().numberOf(value);
-            } else if (Arrays.equals(name, LogRecords.FIRST)) {
+            if (Arrays.equals(name, LogRecords.FIRST)) {
                 first = LogRecords.number(value);
             } else if (Arrays.equals(name, LogRecords.SORTED)) {
                 durable = LogRecords.number(value);
@@ -67,20 +67,28 @@ final class RocksLogContents implements AutoCloseable {
                 marks.put(LogRecords.markOf(name), LogRecords.mark(value));
             } else if (LogRecords.erasureOf(name) >= 0) {
                 erasures.put(LogRecords.erasureOf(name), record.getValue());
-            } else if (!Arrays.equals(name, RocksEngine.IDENTITY)) {
+            } else if (!Arrays.equals(name, RocksEngine.IDENTITY) && !Arrays.equals(name, RocksEngine.COMMIT)) {
                 throw new IOException("it holds a record of unknown name '"
                         + new String(name, StandardCharsets.UTF_8) + "', of a later version perhaps");
             }
         }
+        return new LogTable.Loaded(0, logId, first, durable, marks, new TreeMap<>(), erasures);
+    }
+
+    LogTable.Loaded load(StateCopy state) throws RocksDBException, IOException {
+        LogTable.Loaded noted = parse(state.records());
+        marks.putAll(noted.marks());
+        Bytes mark = state.records().get(RocksEngine.COMMIT);
+        long commit = mark == null ? -1 : engine.identity().tag().numberOf(mark.toByteArray());
         if (commit < 0) {
             throw new IOException("it does not say which commit was the last");
         }
-        long last = last(first, durable);
-        if (last < durable) {
+        long last = last(noted.first(), noted.last());
+        if (last < noted.last()) {
             // Mending keeps the end, so the MANIFEST must have forgotten a file.
-            throw new IOException("its log ends with instance " + last + ", and was durable up to " + durable);
+            throw new IOException("its log ends with instance " + last + ", and was durable up to " + noted.last());
         }
-        return new LogTable.Loaded(commit, logId, first, last, marks, snapshots(), erasures);
+        return new LogTable.Loaded(commit, noted.logId(), noted.first(), last, marks, snapshots(), noted.erasures());
     }
 
     /** Returns the instances at which the load may have left out a snapshot. */

@@ -33,8 +33,8 @@ final class RocksLogTable implements LogTable {
 
     private static final Logger logger = Logger.of(RocksLogTable.class);
 
-    private static final byte[] LOG_FAMILY = "log".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] SNAPSHOTS_FAMILY = "snapshots".getBytes(StandardCharsets.US_ASCII);
+    static final byte[] LOG_FAMILY = "log".getBytes(StandardCharsets.US_ASCII);
+    static final byte[] SNAPSHOTS_FAMILY = "snapshots".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NONE = {};
 
     private final MendableEngine engine;
@@ -176,6 +176,14 @@ final class RocksLogTable implements LogTable {
             dropped.delete(folder);
         }
         upkeep.rescueReturnedFiles();
+    }
+
+    @Override
+    public void mergeTruncation() throws IOException, InterruptedException {
+        upkeep.despiteDamage("cannot merge its files", open -> {
+            open.purge().retireLogs();
+            open.purge().merge(open.family(LOG));
+        });
     }
 
     @Override

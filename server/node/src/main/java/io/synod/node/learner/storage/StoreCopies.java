@@ -86,11 +86,15 @@ public final class StoreCopies implements AutoCloseable {
         for (Path left : Files.isDirectory(backups) ? EngineFiles.files(backups, "") : List.of(backups)) {
             StoreFiles.deleteTree(left);
         }
-        for (Path left : List.of(Kind.OFFERED.in(data, ""), Kind.STAGED.in(data, ""), data.resolve(PARTIAL),
-                data.resolve("set-aside.forming"))) {
-            StoreFiles.deleteTree(left);
-        }
+        StoreFiles.deleteTree(Kind.OFFERED.in(data, ""));
+        StoreFiles.deleteTree(Kind.STAGED.in(data, ""));
         isOpen = true;
+    }
+
+    /** Deletes the copy that an earlier process, of this release or an earlier one, has not finished. */
+    static void deletePartial(Path data) throws IOException {
+        StoreFiles.deleteTree(data.resolve(PARTIAL));
+        StoreFiles.deleteTree(data.resolve("set-aside.forming"));
     }
 
     /** Makes a copy in a data directory, whole or not at all. It is durable on return. */
@@ -142,7 +146,7 @@ public final class StoreCopies implements AutoCloseable {
     public synchronized void retire(CopyReader remnant) throws IOException {
         remnant.close();
         if (remnant.hasOtherInstances()) {
-            setAside(data, remnant.directory(), "it has instances of a former log that this log did not take over");
+            setAside(data, remnant.directory(), "it may have instances of a former log that this log did not take over");
         } else {
             if (StoreFiles.exists(remnant.directory())) {
                 StoreFiles.deleteTree(data.resolve(PARTIAL));
