@@ -36,10 +36,11 @@ public record NodeDescriptor(
      * @param acceptorSyncAgeMillis how long ago the acceptor's disk last synced; null without one, and before 0.7.0
      * @param learnerSyncAgeMillis the same for the learner's disk
      * @param leaseMillis the node's {@code paxos.timing.learner-lease}; 0 before 0.7.0
+     * @param startDamage the damage that a scrub could not repair and the next start would meet; otherwise null
      */
     public record NodeInfo(String role, int id, String name, String incarnation, @Nullable LevelRange levels,
             @Nullable String jwtProblem, @Nullable Long acceptorSyncAgeMillis, @Nullable Long learnerSyncAgeMillis,
-            long leaseMillis) {}
+            long leaseMillis, @Nullable String startDamage) {}
 
     /** The protocol levels that a node speaks. A later version may speak levels that {@link Levels} refuses. */
     public record LevelRange(int lowest, int highest) {}

@@ -100,6 +100,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
             complaints.add(whyStopped());
         }
         addUnlessEmpty(complaints, "store damaged: ", view.text(learner("damage")));
+        addUnlessEmpty(complaints, "would meet damage at its next start: ", view.text("/node/startDamage"));
         return complaints;
     }
 
@@ -278,6 +279,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
             default -> "";
         };
     }
+
     boolean isDiskNearlyFull() {
         return view.flag(ACCEPTOR + "diskNearlyFull");
     }

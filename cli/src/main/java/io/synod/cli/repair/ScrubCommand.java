@@ -10,7 +10,9 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
 import io.synod.cli.shared.Subcommand;
+import io.synod.protocol.RoleType;
 import io.synod.retention.Census;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +30,8 @@ import picocli.CommandLine.Option;
                 + "it is interrupted, the learners go on.",
         "The exit status is 0 if all damage is healed or given up, 1 if the learners' logs differ, and 6 if no member "
                 + "has some instances. Otherwise it is 3 if a learner cannot scrub, 4 if one makes no progress, and 5 "
-                + "if one does not answer."
+                + "if one does not answer.",
+        "Running acceptors check their stores too. The status is also 1 if the next start of a node would meet damage."
 })
 public final class ScrubCommand extends Subcommand {
 
@@ -56,6 +59,8 @@ public final class ScrubCommand extends Subcommand {
                 failures.add(e);
             }
         }
+        nodesOf(cluster).forEach(node -> checkNode(cluster.callsTo(node)));
+        cluster.lookAgain();
         while (!running.isEmpty()) {
             progress.state(running.stream().map(WatchedScrub::state).collect(Collectors.joining("; ")));
             Pause.millis(LOOK_MILLIS);
@@ -64,6 +69,13 @@ public final class ScrubCommand extends Subcommand {
             running.removeIf(scrub -> hasEnded(scrub, cluster));
         }
         requireNoneWaits(cluster);
+        for (NodeResponse node : nodesOf(cluster)) {
+            String damage = node.view().descriptor().node().startDamage();
+            if (damage != null) {
+                failures.add(new CommandFailure(ExitStatus.FAILED,
+                        node.node() + " would meet damage at its next start: " + damage));
+            }
+        }
         if (!cluster.history().unavailable().isEmpty()) {
             failures.addFirst(cluster.unavailable());
         }
@@ -78,6 +90,26 @@ public final class ScrubCommand extends Subcommand {
         Stream.of(cluster.history().note(), cluster.history().problem()).filter(line -> !line.isEmpty())
                 .forEach(this::printOut);
         return ExitStatus.OK.code();
+    }
+
+    private List<NodeResponse> nodesOf(RepairedCluster cluster) {
+        Stream<NodeResponse> asked = learner != null ? Stream.of(cluster.roster().learner(learner))
+                : Stream.of(RoleType.ACCEPTOR, RoleType.LEARNER).flatMap(role -> cluster.roster().with(role).stream());
+        return asked.distinct().filter(NodeResponse::hasView).toList();
+    }
+
+    private void checkNode(JsonCalls calls) {
+        try {
+            JsonCalls.Answer answer = calls.ask("/actuator/scrub/node", "{}", RepairedCluster.ANSWER_MAX);
+            if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+                printErr(calls + " checks no acceptor's store and no write-ahead log: it runs a version before 0.7.0,"
+                        + " or does not expose the endpoint scrub");
+            } else {
+                var _ = RepairedCluster.require(calls, answer);
+            }
+        } catch (CommandFailure e) {
+            failures.add(e);
+        }
     }
 
     /**

@@ -142,6 +142,19 @@ class RepairCommandsTests {
         assertThat(scrub()).as("%s", said).isZero();
     }
 
+    @Test
+    void aScrubFailsIfTheNextStartWouldMeetDamage() throws IOException {
+        lacks("");
+        replica.serve("/actuator/scrub/node", exchange -> {
+            replica.at("/node").put("startDamage", "000009.sst is missing");
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+
+        assertThat(scrub()).as("%s", said).isEqualTo(ExitStatus.FAILED.code());
+        assertThat(said.toString()).contains("replica-0 would meet damage at its next start: 000009.sst is missing");
+    }
+
     private void waits() {
         lacks("");
         Holding waiting = new Holding(true, 1, 100, new Holding.Lack(InstanceRanges.NONE, 200, 0), Retention.ALL,

@@ -65,7 +65,7 @@ class LimitedTokenTests {
             "transferCheckpoint", "readRetention", "readStored", "transferErasures", "transferOrigins", "transferState",
             "findKeys",
             "readEnvelopes", "transferFailures", "readHolding", "transferRecords", "scrub", "repair", "repairFile",
-            "renewLeases", "listConsumerNames", "transferTail");
+            "renewLeases", "listConsumerNames", "transferTail", "scrubNode");
 
     @TempDir
     private static Path directory;

@@ -31,7 +31,7 @@ class RepairCallsTests {
         Path sent = directory.resolve("learner/repairing");
         try (GuardedReplica replica = new GuardedReplica(directory, "app submitter")) {
             for (int port : replica.ports()) {
-                for (String call : List.of("POST /actuator/scrub", REPAIR, put)) {
+                for (String call : List.of("POST /actuator/scrub", "POST /actuator/scrub/node", REPAIR, put)) {
                     assertThat(replica.send(port, "app", call, "").status()).as(call).isEqualTo(403);
                 }
                 long pass = replica.send(port, OPS, "POST /actuator/scrub", "").json().path("pass").asLong();

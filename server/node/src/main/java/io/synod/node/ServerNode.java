@@ -91,6 +91,7 @@ public final class ServerNode implements AutoCloseable {
     private final NodeViews views;
     private final Sharing sharing;
     private final DropLog dropLog;
+    private final NodeScrub scrub = new NodeScrub(this);
     private final GracefulShutdown shutdown;
     /** The actions that close the stores, in the reverse order of opening. */
     private final Deque<Runnable> stores;
@@ -303,6 +304,9 @@ public final class ServerNode implements AutoCloseable {
         for (DiskProbe disk : disks.values()) {
             disk.start();
         }
+        if (!disks.isEmpty()) {
+            scrub.start();
+        }
         for (RolePart part : parts) {
             part.start();
         }
@@ -327,6 +331,7 @@ public final class ServerNode implements AutoCloseable {
      * before the loop does.
      */
     public void loopStops() {
+        scrub.stop();
         parts.forEach(RolePart::stop);
         disks.values().forEach(DiskProbe::close);
         dropLog.close();
@@ -402,6 +407,10 @@ public final class ServerNode implements AutoCloseable {
     /** Returns a new object that takes this node into a new log. */
     public NewLogs newLogs() {
         return new NewLogs(core, core.description().has(RoleType.LEARNER) ? learner().copies() : null);
+    }
+
+    public NodeScrub scrub() {
+        return scrub;
     }
 
     public NodeCore core() {

@@ -77,6 +77,8 @@ class DamagedAcceptorTests {
                         .hasMessageContaining(RejoinRemedy.EMPTYING);
                 assertThat(cluster.acceptor(VICTIM).status()).isEqualTo(Status.OUT);
                 assertThat(cluster.acceptor(VICTIM).promised()).isEqualTo(Ballot.NONE);
+                cluster.node(VICTIM).scrub().check();
+                assertThat(cluster.node(VICTIM).scrub().damage()).contains("without its store");
                 cluster.stop(VICTIM);
             }
             assertThat(engineFiles()).isEqualTo(damaged);

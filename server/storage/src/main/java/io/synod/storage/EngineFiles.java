@@ -58,7 +58,7 @@ public final class EngineFiles {
     /**
      * Checks an engine's files before RocksDB opens them. A torn last record is no damage.
      *
-     * @param directory the directory of an existing engine that nobody uses
+     * @param directory the directory of an existing engine
      * @throws IOException if a file cannot be read or is damaged; the message names the file
      */
     public static void requireOpenable(Path directory) throws IOException {
@@ -172,6 +172,10 @@ public final class EngineFiles {
                 int at = firstBadRecord(block);
                 if (at >= 0 && (!hasPlainType(block, at) || isManifest && !mayBeTorn(block, at))) {
                     throw new IOException(file + " is damaged in the record at offset " + (offset + at));
+                }
+                if (block.limit() < BLOCK_BYTES) {
+                    // What an open engine has appended meanwhile would not begin at the border of a block.
+                    return;
                 }
             }
         }

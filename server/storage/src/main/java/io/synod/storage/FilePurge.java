@@ -302,6 +302,10 @@ public final class FilePurge {
     /** RocksDB looks for obsolete files only after other work, or when their deletion is allowed again. */
     public void deleteUnlisted() throws RocksDBException {
         db.disableFileDeletions();
+        enableFileDeletions();
+    }
+
+    void enableFileDeletions() throws RocksDBException {
         try {
             db.enableFileDeletions();
         } catch (NoSuchMethodError e) {

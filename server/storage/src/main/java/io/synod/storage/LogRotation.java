@@ -73,7 +73,9 @@ final class LogRotation {
 
     /** Returns whether the process can open the files that a flush and a compaction need. */
     static boolean hasSpareDescriptors(Path directory) {
-        return canOpen(directory.resolve("CURRENT"), SPARE_DESCRIPTORS);
+        return canOpen(directory.resolve("CURRENT"), SPARE_DESCRIPTORS)
+                // The scrub needs a flush to bring back a CURRENT that is missing.
+                || canOpen(directory.resolve("IDENTITY"), SPARE_DESCRIPTORS);
     }
 
     /** Returns whether a file can be open this many times at once. */

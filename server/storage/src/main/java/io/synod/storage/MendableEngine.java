@@ -176,24 +176,27 @@ public final class MendableEngine implements AutoCloseable {
     }
 
     /**
-     * Checks the MANIFEST and the files of the state records, and writes those anew that are damaged.
+     * Checks the files of the state records and those of {@link StartCheck}, and writes those anew that are damaged.
      *
      * @return how many bytes were read
      */
     public long mendOwnFiles() throws IOException, InterruptedException {
-        long bytes = use("cannot check its MANIFEST", LiveManifest::mend);
-        if (!use("cannot check its state", MendableEngine::damageOfState).isEmpty()) {
+        long bytes = use("cannot check its MANIFEST", StartCheck::repairManifest);
+        if (!use("cannot check its state", engine -> damageOf(engine, 0)).isEmpty()) {
             reopen();
+        }
+        if (mayReopen) {
+            run("cannot check its write-ahead logs", StartCheck::repairLogsAndNotes);
         }
         return bytes + use("cannot list its files", engine -> ListedFile.of(engine, 0)).stream()
                 .mapToLong(ListedFile::bytes).sum();
     }
 
-    private static String damageOfState(RocksEngine engine) throws IOException, RocksDBException {
-        for (ListedFile file : ListedFile.of(engine, 0)) {
+    static String damageOf(RocksEngine engine, int family) throws IOException, RocksDBException {
+        for (ListedFile file : ListedFile.of(engine, family)) {
             String damage = file.damage();
             // A merge may have deleted the file meanwhile.
-            if (!damage.isEmpty() && ListedFile.of(engine, 0).contains(file)) {
+            if (!damage.isEmpty() && ListedFile.of(engine, family).contains(file)) {
                 return damage;
             }
         }
@@ -243,7 +246,7 @@ public final class MendableEngine implements AutoCloseable {
                 // An engine that could not be opened again is better left open.
                 var unused = LiveManifest.requireSound(engine);
                 List<Replacement> all = new ArrayList<>(replacements);
-                String damage = damageOfState(engine);
+                String damage = damageOf(engine, 0);
                 if (!damage.isEmpty()) {
                     logger.warn("The store's state is written anew from memory: {}", damage);
                     state.writeTo(ofState);

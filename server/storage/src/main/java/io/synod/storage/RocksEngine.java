@@ -213,7 +213,7 @@ public final class RocksEngine implements AutoCloseable {
         return open(directory, identity, Purpose.USE, Checks.EVERY_FILE, sizes, List.of(families));
     }
 
-    /** Opens an engine that nobody uses, as {@link #open} does, but changes none of its files and takes no commits. */
+    /** Opens an engine as {@link #open} does, but changes none of its files and takes no commits. */
     public static RocksEngine openToRead(Path directory, StoreIdentity identity, byte[]... families)
             throws IOException {
         return open(directory, identity, Purpose.READ, Checks.EVERY_FILE, Sizes.USUAL, List.of(families));
@@ -353,6 +353,12 @@ public final class RocksEngine implements AutoCloseable {
     /** Returns a column family. Index 0 is the family of the state records. */
     public ColumnFamilyHandle family(int index) {
         return families.get(index);
+    }
+
+    /** Returns the number of the last commit; -1 if its mark is missing or wrong. */
+    long lastCommit() throws RocksDBException {
+        byte[] last = db.get(family(0), COMMIT);
+        return last == null ? -1 : identity.tag().numberOf(last);
     }
 
     /** Begins a commit by leaving only its mark in the batch. The writes follow the mark ({@link CommitMarks}). */

@@ -4,6 +4,7 @@ import static io.synod.node.http.Parameter.In.BODY;
 import static io.synod.node.http.Parameter.In.QUERY;
 import static io.synod.node.http.Parameter.number;
 import static io.synod.node.http.Parameter.text;
+import static io.synod.protocol.RoleType.ACCEPTOR;
 import static io.synod.protocol.RoleType.LEARNER;
 
 import io.synod.answer.ProblemType;
@@ -34,6 +35,14 @@ public final class RepairApi {
                     ProblemType.STOPPED)
             .handledBy(served -> request -> request.json(served.learner().repairCalls().scrub()));
 
+    static final Call SCRUB_NODE = new Call("POST", "/actuator/scrub/node", "scrubNode",
+            "Check what a start needs besides the learner's store").at(ACCEPTOR, LEARNER).unpublished()
+            .answer(204, "The check has ended, and node.startDamage of GET /actuator/paxos has its outcome")
+            .handledBy(served -> request -> {
+                served.node().scrub().check();
+                request.empty(HttpURLConnection.HTTP_NO_CONTENT);
+            });
+
     /** Only the command line can tell that no learner runs on the copy, which may lie on another host. */
     public static final Call REPAIR = new Call("POST", "/actuator/repair", "repair",
             "Take one step of a repair from a copy").at(LEARNER).unpublished()
@@ -61,7 +70,7 @@ public final class RepairApi {
                 request.empty(HttpURLConnection.HTTP_NO_CONTENT);
             });
 
-    static final List<Call> ALL = List.of(SCRUB, REPAIR, REPAIR_FILE);
+    static final List<Call> ALL = List.of(SCRUB, SCRUB_NODE, REPAIR, REPAIR_FILE);
 
     private RepairApi() {}
 

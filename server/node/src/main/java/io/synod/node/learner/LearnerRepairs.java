@@ -67,8 +67,9 @@ public final class LearnerRepairs {
                 retention::knowsLimits, () -> walk.log().isMember()
                         && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
         repairer.add(instances);
-        scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(), store, checkpoints,
-                walk.record(), maintenance, repairer, walk.scheduler());
+        scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(),
+                Objects.requireNonNull(storage.retention()), checkpoints, walk.record(), maintenance, repairer,
+                walk.scheduler());
         repairer.add(scrubber);
     }
 
@@ -98,7 +99,7 @@ public final class LearnerRepairs {
 
     Inspection inspection(LearnerStorage storage, Checkpoints checkpoints, @Nullable MissingCheckpoints fetcher) {
         return scrubber == null ? Inspection.NONE : new StoreInspection(Objects.requireNonNull(storage.retention()),
-                Objects.requireNonNull(checkpoints.store()), maintenance, holdings, scrubber, fetcher,
+                Objects.requireNonNull(checkpoints.store()), maintenance, holdings, scrubber, fetcher, repairer,
                 walk.scheduler());
     }
 

@@ -108,7 +108,8 @@ public final class NodeReport {
         return new NodeInfo(description.role().label(), description.id(), node.settings().nodeId().toString(),
                 Long.toHexString(node.settings().incarnation()), new LevelRange(levels.lowest(), levels.highest()),
                 verifier == null ? null : verifier.outage(), server.syncAgeMillis(RoleType.ACCEPTOR),
-                server.syncAgeMillis(RoleType.LEARNER), description.timing().learnerLease().toMillis());
+                server.syncAgeMillis(RoleType.LEARNER), description.timing().learnerLease().toMillis(),
+                server.scrub().damage());
     }
 
     private ClusterInfo clusterInfo(NodeViews.@Nullable Views current) {

@@ -27,6 +27,13 @@ public interface AcceptorStore extends StorageEngine, AutoCloseable {
      */
     void purge(long trimPoint) throws IOException, InterruptedException;
 
+    /**
+     * Reads all files that the next start needs, and repairs those whose contents are in memory. Commits go on.
+     *
+     * @throws io.synod.storage.StartCheck.DamageException if a file stays damaged
+     */
+    default void scrub() throws IOException, InterruptedException {}
+
     /** Finishes any commit in flight and releases all resources. It may be called after {@link #recover} threw. */
     @Override
     void close();

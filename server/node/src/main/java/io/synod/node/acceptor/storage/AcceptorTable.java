@@ -71,6 +71,9 @@ public interface AcceptorTable extends AutoCloseable {
      */
     void purge(long trimPoint) throws IOException, InterruptedException;
 
+    /** Does what {@link AcceptorStore#scrub} promises. Another thread may commit meanwhile, but none may purge. */
+    default void scrub() throws IOException, InterruptedException {}
+
     /** Makes a running purge, and each later one, fail soon. Any thread may call it. */
     void stopPurging();
 

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * files may be opened again, since both are found before anything is synced.
  *
  * <p>One thread calls {@link #recover} and {@link #close}, the loop's thread calls {@link #commit}, and any thread may
- * call {@link #state} and {@link #purge}.
+ * call {@link #state}, {@link #scrub} and {@link #purge}.
  */
 public final class DurableAcceptorStore implements AcceptorStore {
 
@@ -84,7 +84,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
     /** The loop's thread holds this lock while it commits. */
     private final ReentrantLock inUse = new ReentrantLock();
     private boolean closed;
-    /** A purge holds this lock, so that the engine is not closed under it. */
+    /** A purge or a scrub holds this lock, so that the engine is not closed under it. */
     private final ReentrantLock purging = new ReentrantLock();
 
     /**
@@ -304,6 +304,19 @@ public final class DurableAcceptorStore implements AcceptorStore {
                 throw new IOException("the store in " + path + " is closed or has failed");
             }
             records.purge(trimPoint);
+        } finally {
+            purging.unlock();
+        }
+    }
+
+    @Override
+    public void scrub() throws IOException, InterruptedException {
+        purging.lockInterruptibly();
+        try {
+            // A store that has failed must not be flushed, and has said so.
+            if (table != null && !failed) {
+                table.scrub();
+            }
         } finally {
             purging.unlock();
         }

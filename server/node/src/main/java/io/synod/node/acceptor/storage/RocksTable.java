@@ -12,6 +12,7 @@ import io.synod.protocol.message.AcceptedEntry;
 import io.synod.runtime.thread.Activities;
 import io.synod.storage.FilePurge;
 import io.synod.storage.RocksEngine;
+import io.synod.storage.StartCheck;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -256,6 +257,19 @@ final class RocksTable implements AcceptorTable {
             logger.debug("A purge rewrote {} bytes of the acceptor's files", purge.finish());
         } catch (RocksDBException e) {
             throw RocksEngine.failed("cannot purge its files", e);
+        }
+    }
+
+    @Override
+    public void scrub() throws IOException, InterruptedException {
+        try {
+            // A repair flushes, and the compaction after it would stop the engine at a damaged SST file.
+            StartCheck.requireSstFiles(engine, 0);
+            StartCheck.requireSstFiles(engine, 1);
+            var unused = StartCheck.repairManifest(engine);
+            StartCheck.repairLogsAndNotes(engine);
+        } catch (RocksDBException e) {
+            throw RocksEngine.failed("cannot check its files", e);
         }
     }
 

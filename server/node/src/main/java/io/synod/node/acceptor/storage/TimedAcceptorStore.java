@@ -80,6 +80,11 @@ public final class TimedAcceptorStore implements AcceptorStore {
     }
 
     @Override
+    public void scrub() throws IOException, InterruptedException {
+        store.scrub();
+    }
+
+    @Override
     public void close() {
         store.close();
     }

@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -35,7 +38,7 @@ public final class Repairer {
     private final Scheduler scheduler;
     private final ScheduledThread thread;
     private final List<Need> needs = new ArrayList<>();
-    private final List<Runnable> steps = new ArrayList<>();
+    private final List<Runnable> steps = new CopyOnWriteArrayList<>();
     /** What has happened. The queue is bounded by the callers that wait, and by the attempts under way. */
     private final Queue<Runnable> events = new ConcurrentLinkedQueue<>();
     private final Queue<ScheduledThread> calling = new ConcurrentLinkedQueue<>();
@@ -66,6 +69,22 @@ public final class Repairer {
     /** Says that something new is lacked. It does not wait. */
     public void hurry(Subject subject) {
         post(() -> schedule.hurry(subject));
+    }
+
+    /** Waits at most so long for a condition, which is tested after each event, such as the end of an attempt. */
+    void await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+        CompletableFuture<Boolean> met = new CompletableFuture<>();
+        Runnable test = () -> {
+            if (condition.getAsBoolean()) {
+                met.complete(true);
+            }
+        };
+        steps.add(test);
+        try {
+            var unused = condition.getAsBoolean() || scheduler.awaitDone(met, timeout.toNanos());
+        } finally {
+            steps.remove(test);
+        }
     }
 
     /** Has the needs looked at now. */

@@ -7,11 +7,14 @@ import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptErasures;
+import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.LogTable;
+import io.synod.node.learner.storage.RetentionFiles;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.node.policy.repair.Scrub;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.CheckedLines;
+import io.synod.storage.StartCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +35,7 @@ public final class Scrubber implements Need {
     private static final long NOTE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final DurableLearnerStore store;
+    private final RetentionFiles retention;
     private final CheckpointStore checkpoints;
     private final KeptErasures erasures;
     private final Maintenance maintenance;
@@ -41,15 +45,17 @@ public final class Scrubber implements Need {
     /** This object's monitor guards the machine. */
     private final Scrub scrub;
     private final AtomicLong bytes = new AtomicLong();
+    private volatile @Nullable String startDamage;
     // Only the attempt under way uses the following fields.
     /** The checkpoints that the pass has yet to read; null until it has read the store's other files. */
     private @Nullable Queue<Checkpoint> unread;
     private long notedNanos;
 
     /** @param directory the learner's data directory */
-    public Scrubber(Scrub.Pace pace, Path directory, DurableLearnerStore store, CheckpointStore checkpoints,
+    public Scrubber(Scrub.Pace pace, Path directory, KeptRetention.Storage storage, CheckpointStore checkpoints,
             KeptErasures erasures, Maintenance maintenance, Repairer repairer, Scheduler scheduler) {
-        this.store = store;
+        this.store = storage.store();
+        this.retention = storage.files();
         this.checkpoints = checkpoints;
         this.erasures = erasures;
         this.maintenance = maintenance;
@@ -124,7 +130,7 @@ public final class Scrubber implements Need {
             LogTable.Checked checked = maintenance.call(() -> store.healing().check(instance));
             onRead(checked.covered().last(), checked.bytes());
         } else if (unread == null) {
-            onRead(0, maintenance.call(store.healing()::checkOtherFiles) + erasures.check());
+            onRead(0, checkOtherFiles() + erasures.check());
             unread = new ArrayDeque<>(checkpoints.all());
         } else if (!unread.isEmpty()) {
             onRead(0, checkpoints.check(unread.remove()));
@@ -140,6 +146,24 @@ public final class Scrubber implements Need {
                             .toList());
         }
         return true;
+    }
+
+    private long checkOtherFiles() throws IOException, InterruptedException {
+        retention.mend();
+        try {
+            long read = maintenance.call(store.healing()::checkOtherFiles);
+            startDamage = null;
+            return read;
+        } catch (StartCheck.DamageException e) {
+            logger.error("The next start would meet damage: {}", e.getMessage());
+            startDamage = e.getMessage();
+            return 0;
+        }
+    }
+
+    /** Returns the damage that the last pass could not repair and a start would meet; null for none. */
+    public @Nullable String startDamage() {
+        return startDamage;
     }
 
     private synchronized long begin() {

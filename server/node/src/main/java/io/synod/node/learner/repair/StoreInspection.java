@@ -21,11 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param fetcher null if the learner calls no peers
  */
 public record StoreInspection(KeptRetention.Storage storage, CheckpointStore checkpoints, Maintenance maintenance,
-        PeerHoldings holdings, Scrubber scrubber, @Nullable MissingCheckpoints fetcher, Scheduler scheduler)
-        implements Inspection {
+        PeerHoldings holdings, Scrubber scrubber, @Nullable MissingCheckpoints fetcher, Repairer repairer,
+        Scheduler scheduler) implements Inspection {
 
     private static final Duration HEALING_MAX = Duration.ofSeconds(10);
-    private static final Duration POLL = Duration.ofMillis(50);
 
     @Override
     public void checkAll() throws IOException, InterruptedException {
@@ -63,10 +62,7 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         if (fetcher != null && !checkpoints.lostNames().isEmpty()) {
             var unused = fetcher.refresh(checkpoints.lostNames());
         }
-        long endNanos = scheduler.nanoTime() + HEALING_MAX.toNanos();
-        while (isHealing() && scheduler.nanoTime() - endNanos < 0) {
-            scheduler.sleep(POLL);
-        }
+        repairer.await(() -> !isHealing(), HEALING_MAX);
         InstanceRanges holes =
                 store.damage() == null ? InstanceRanges.NONE : maintenance.call(store.healing()::mendHoles);
         if (!holes.isEmpty() && store.snapshots().stream().allMatch(snapshot -> snapshot < holes.last())) {
