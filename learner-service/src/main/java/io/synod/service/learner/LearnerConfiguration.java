@@ -54,7 +54,7 @@ public class LearnerConfiguration {
     /** Callers that wait for a read index are answered first of all, so that the web server need not wait for them. */
     @Bean
     ApplicationListener<ContextClosedEvent> readIndexesEndFirst(LearnerPart learner) {
-        return _ -> learner.readIndexes().end("the service is about to end");
+        return _ -> learner.calls().readIndexes().end("the service is about to end");
     }
 
     @Bean
@@ -70,7 +70,7 @@ public class LearnerConfiguration {
 
     @Bean
     ConsumerMetrics consumerMetrics(LearnerPart learner) {
-        return new ConsumerMetrics(learner.summaries());
+        return new ConsumerMetrics(learner.calls().summaries());
     }
 
     /** A replica takes values itself. */

@@ -54,17 +54,17 @@ record LearnerMetrics(NodeViews views, LearnerPart learner, Subscribers subscrib
         if (learner.store().state().directory() != null) {
             meters.inBytes().gauge("paxos.learner.disk.free", learner.store()::freeBytes);
             meters.inBytes().gauge("paxos.learner.disk.free.min", () -> freeBytesMin);
-            meters.inBytes().gauge("paxos.learner.log", learner.retention()::keptBytes);
-            meters.inBytes().gauge("paxos.learner.retention", learner.retention()::bytesMax);
+            meters.inBytes().gauge("paxos.learner.log", learner.calls().retention()::keptBytes);
+            meters.inBytes().gauge("paxos.learner.retention", learner.calls().retention()::bytesMax);
         }
         bindReads(meters);
         bindSubscribers(meters);
     }
 
     private void bindReads(Meters meters) {
-        learner.readIndexes().setLatencyListener(meters.timer("paxos.learner.read.latency", READ_BUCKETS));
+        learner.calls().readIndexes().setLatencyListener(meters.timer("paxos.learner.read.latency", READ_BUCKETS));
         meters.counter("paxos.learner.read.questions", count(LearnerStats::readQuestions));
-        meters.counter("paxos.learner.reads.unanswered", learner.readIndexes()::unanswered);
+        meters.counter("paxos.learner.reads.unanswered", learner.calls().readIndexes()::unanswered);
     }
 
     private void bindSubscribers(Meters meters) {

@@ -283,7 +283,7 @@ class BackupsTests {
 
     @Test
     void aLearnerThatWasRemovedGivesNoCopy() {
-        log.noMember("learner 0 is not in membership 3");
+        log.availability().noMember("learner 0 is not in membership 3");
 
         assertRefused(409, () -> backups.take("mine")).hasMessageContaining("learner 0 is not in membership 3");
     }

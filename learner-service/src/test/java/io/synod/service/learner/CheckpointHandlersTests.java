@@ -25,7 +25,6 @@ import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.MemoryLearnerStore;
-import io.synod.node.policy.erasure.Erasures;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;
@@ -61,7 +60,7 @@ class CheckpointHandlersTests {
     void deliver() {
         checkpoints = new CheckpointStore(directory, 2, () -> LOG, () -> room, () -> 1_000, null);
         MemoryLearnerStore store = new MemoryLearnerStore(StorageId.UNKNOWN);
-        DeliveredLog log = new DeliveredLog(100, 1_000_000, store, new Checkpoints(checkpoints), Erasures::new);
+        DeliveredLog log = new DeliveredLog(100, 1_000_000, store);
         log.nameLog(LOG);
         for (long instance = 1; instance <= LAST; instance++) {
             EntryWriter batch = new EntryWriter(64);

@@ -19,14 +19,14 @@ class FailedNodeTests {
         try (ConfigurableApplicationContext service = SpringApplication.run(LearnerApplication.class,
                 "--paxos.transport.port=0", "--server.port=0", "--paxos.learner.storage=memory")) {
             DeliveredLog log = service.getBean(DeliveredLog.class);
-            assertThat(log.stopped()).isNull();
+            assertThat(log.availability().stopped()).isNull();
 
             service.getBean(EventLoop.class).execute((_, _) -> {
                 throw new IllegalStateException("the log continues another");
             });
 
             await().untilAsserted(
-                    () -> assertThat(log.stopped()).isEqualTo("the learner has failed: the log continues another"));
+                    () -> assertThat(log.availability().stopped()).isEqualTo("the learner has failed: the log continues another"));
         }
     }
 }

@@ -89,7 +89,7 @@ class LearnersDifferTests {
         assertThat(get(service, "/peer/log?from=1").statusCode()).isEqualTo(200);
         deliver(service, LAYOUT.learner(1),
                 new Report(new StorageId(1, 5), LOG, INSTANCES, List.of(new PrefixHash(1_024, 0xBAD))));
-        await().atMost(TIMEOUT).until(() -> log.stopped() != null);
+        await().atMost(TIMEOUT).until(() -> log.availability().stopped() != null);
     }
 
     private static void requireStopped(ConfigurableApplicationContext service) throws Exception {

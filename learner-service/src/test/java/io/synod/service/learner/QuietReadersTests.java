@@ -12,6 +12,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.LogWatch;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.reading.subscription.Frames;
 import io.synod.node.reading.subscription.SubscriberSocket;
 import io.synod.node.reading.subscription.Subscribers;
@@ -57,23 +58,20 @@ class QuietReadersTests {
     /** The log retains only 16 instances, so a reader that stays behind these loses its position. */
     private static final int BUSY_INSTANCES = 100;
 
-    private final DeliveredLog log = new DeliveredLog(16, 1_000_000);
+    /** Counts the values that readers have compared with their filters. */
+    private final AtomicInteger examined = new AtomicInteger();
+    private final DeliveredLog log =
+            Logs.selectingBy(16, filter -> value -> examined.incrementAndGet() > 0 && filter.matches(value));
     private final LogWatch watch = new LogWatch(log);
     private final Subscribers subscribers = new Subscribers(log, watch, 1_000);
     private final MockMvc mvc = MockService
             .of(new Binding(ReadApi.VALUES, new ValueReads(log, millis -> new ReadIndex(1, log.logId(), log.last()),
                     subscribers, ValueReads.IDLE)));
-    /** Counts the values that readers have compared with their filters. */
-    private final AtomicInteger examined = new AtomicInteger();
     private final Set<Thread> readers = ConcurrentHashMap.newKeySet();
 
     @BeforeEach
-    void countWhatReadersExamine() {
+    void nameTheLog() {
         log.nameLog(new LogId(0xabc));
-        log.selectBy(filter -> value -> {
-            examined.incrementAndGet();
-            return filter.matches(value);
-        });
     }
 
     @AfterEach

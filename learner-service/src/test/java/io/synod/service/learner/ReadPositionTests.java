@@ -131,7 +131,7 @@ class ReadPositionTests {
         answer(ask() - 1, 7);
         assertThat(position("?wait=50").join().body()).contains("problem:not-delivered",
                 "within 50 ms this learner has delivered up to instance 1, and must have delivered instance 7");
-        service.getBean(DeliveredLog.class).pause("its disk is full");
+        service.getBean(DeliveredLog.class).availability().pause("its disk is full");
         assertThat(position("?wait=50").join().body()).contains("must have delivered instance 7; its disk is full");
         assertThat(position("?wait=0").join().statusCode()).isEqualTo(400);
         assertThat(position("?weight=1").join().statusCode()).isEqualTo(400);

@@ -12,14 +12,13 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.LogWatch;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
-import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.subscription.Frames;
 import io.synod.node.reading.subscription.Subscriber;
@@ -55,7 +54,8 @@ import org.springframework.web.socket.WebSocketSession;
 @Tag("slow")
 class SubscriberTests {
 
-    private final DeliveredLog log = new DeliveredLog(8, 1_000_000);
+    private final LogId former = new LogId(0xE);
+    private final DeliveredLog log = Logs.continuing(new Continuation(former, 1));
     private final LogWatch watch = new LogWatch(log);
     private final WebSocketSession socket = mock(WebSocketSession.class);
     private final RemoteEndpoint.Basic remote = mock(RemoteEndpoint.Basic.class);
@@ -114,10 +114,8 @@ class SubscriberTests {
 
     @Test
     void whoWantsToKnowIsToldOfTheLogThatContinuesThoughNothingIsDelivered() throws Exception {
-        LogId former = new LogId(0xE);
         LogId next = new LogId(0xF);
         log.nameLog(former);
-        log.takesOver(new Continuation(former, 1));
         log.append(Deliveries.of(1));
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
@@ -229,7 +227,7 @@ class SubscriberTests {
         when(store.stored()).thenReturn(2L);
         when(store.read(1)).thenReturn(Deliveries.of(1, 1, "v"));
         when(store.read(2)).thenThrow(new RecordDamagedException(2, "a bit flipped", new IOException()));
-        DeliveredLog damaged = new DeliveredLog(4, 1_000_000, store, Checkpoints.NONE, Erasures::new);
+        DeliveredLog damaged = new DeliveredLog(4, 1_000_000, store);
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
         Subscriber subscriber = new Subscriber(connection,
@@ -247,7 +245,7 @@ class SubscriberTests {
     @Test
     void f06WhoHasReadAllOfAPausedLearnerIsToldSo() throws Exception {
         log.append(Deliveries.of(1, 1, "v"));
-        log.pause("its disk is nearly full");
+        log.availability().pause("its disk is nearly full");
         assertThat(end(subscriber(TimeUnit.SECONDS.toNanos(60)))).isEqualTo(SubscriptionEnd.Kind.PAUSED);
         InOrder order = inOrder(remote, socket);
         order.verify(remote).sendText(anyString());
@@ -262,7 +260,7 @@ class SubscriberTests {
         // The first flush belongs to the greeting, and the second precedes the wait.
         verify(remote, timeout(20_000).atLeast(2)).flushBatch();
 
-        log.cutOff("it is cut off");
+        log.availability().cutOff("it is cut off");
 
         verify(socket, timeout(6_000)).close(new CloseStatus(1_013, "it is cut off"));
     }

@@ -19,13 +19,11 @@ import io.synod.learner.output.ReadIndex;
 import io.synod.node.api.ReadApi;
 import io.synod.node.api.ValueReads;
 import io.synod.node.http.Binding;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
-import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.protocol.Bytes;
@@ -139,12 +137,12 @@ class ValueReadsTests {
     @Test
     void anEmptyPageSaysWhyNothingIsDeliveredForNow() throws Exception {
         mvc.perform(get("/api/values?from=latest")).andExpect(jsonPath("$.paused").doesNotExist());
-        log.pause("the disk is nearly full");
+        log.availability().pause("the disk is nearly full");
         mvc.perform(get("/api/values?from=latest&wait=1"))
                 .andExpect(jsonPath("$.values", hasSize(0)))
                 .andExpect(jsonPath("$.stopped").doesNotExist())
                 .andExpect(jsonPath("$.paused").value("the disk is nearly full"));
-        log.pause(null);
+        log.availability().pause(null);
         mvc.perform(get("/api/values?from=latest")).andExpect(jsonPath("$.paused").doesNotExist());
     }
 
@@ -278,7 +276,7 @@ class ValueReadsTests {
 
     @Test
     void aStoppedLearnerSaysWhy() throws Exception {
-        log.stop("below the trim point", false);
+        log.availability().stop("below the trim point", false);
         mvc.perform(get("/api/values?from=13&wait=20000"))
                 .andExpect(status().isOk())
                 .andExpect(jsonPath("$.values", hasSize(0)))
@@ -344,7 +342,7 @@ class ValueReadsTests {
 
     @Test
     void f06AStreamThatFollowsAPausedLearnerEndsWithTheReason() throws Exception {
-        log.pause("its disk is nearly full");
+        log.availability().pause("its disk is nearly full");
         stream("from=12:1&follow=true")
                 .andExpect(content().string(startsWith(line(12, 1, "b12") + "{\"problem\":{")))
                 .andExpect(content().string(containsString("urn:synod:problem:no-room")))
@@ -354,7 +352,7 @@ class ValueReadsTests {
 
     @Test
     void aLearnerThatIsCutOffServesWhatItHasAndEndsOnlyTheWaitForMore() throws Exception {
-        log.cutOff("it is cut off");
+        log.availability().cutOff("it is cut off");
         mvc.perform(get("/api/values?from=12"))
                 .andExpect(jsonPath("$.values", hasSize(2)))
                 .andExpect(jsonPath("$.paused").value("it is cut off"));
@@ -372,7 +370,7 @@ class ValueReadsTests {
         stream("follow=maybe").andExpect(status().isBadRequest());
         stream("to=0").andExpect(status().isBadRequest());
         stream("from=5&log=0000000000000def").andExpect(status().isConflict());
-        Thread end = Thread.ofVirtual().start(() -> log.stop("below the trim point", false));
+        Thread end = Thread.ofVirtual().start(() -> log.availability().stop("below the trim point", false));
         stream("from=12:1&follow=true")
                 .andExpect(status().isOk())
                 .andExpect(content().string(containsString("{\"problem\":{")))
@@ -403,7 +401,7 @@ class ValueReadsTests {
     private MockMvc stored(LearnerStore store, long stored) {
         when(store.first()).thenReturn(1L);
         when(store.stored()).thenReturn(stored);
-        DeliveredLog of = new DeliveredLog(4, 1_000_000, store, Checkpoints.NONE, Erasures::new);
+        DeliveredLog of = new DeliveredLog(4, 1_000_000, store);
         return mvc(of, new Subscribers(of, new LogWatch(of), 1));
     }
 

@@ -47,7 +47,7 @@ class CheckpointCopiesTests {
             put(cluster, nextInstance(cluster), 3);
             until(() -> sizesAt(cluster, COPIER).equals(List.of(3L)));
 
-            assertThat(cluster.node(COPIER).learner().checkpointCalls().delete(NAME, 1_000_000)).isFalse();
+            assertThat(cluster.node(COPIER).learner().calls().checkpoints().delete(NAME, 1_000_000)).isFalse();
             assertThat(sizesAt(cluster, COPIER)).as("a mistyped instance deletes nothing").containsExactly(3L);
 
             cluster.stop(COPIER);
@@ -56,7 +56,7 @@ class CheckpointCopiesTests {
                 put(cluster, instance, 4);
             }
             for (long instance : later) {
-                assertThat(cluster.node(ORIGIN).learner().checkpointCalls().delete(NAME, instance)).isTrue();
+                assertThat(cluster.node(ORIGIN).learner().calls().checkpoints().delete(NAME, instance)).isTrue();
             }
             assertThat(sizesAt(cluster, ORIGIN)).isEmpty();
             cluster.start(COPIER);
@@ -69,7 +69,7 @@ class CheckpointCopiesTests {
             long bad = nextInstance(cluster);
             put(cluster, bad, 6);
             until(() -> sizesAt(cluster, COPIER).equals(List.of(6L)));
-            assertThat(cluster.node(ORIGIN).learner().checkpointCalls().delete(NAME, bad)).isTrue();
+            assertThat(cluster.node(ORIGIN).learner().calls().checkpoints().delete(NAME, bad)).isTrue();
             until(() -> !sizesAt(cluster, COPIER).contains(6L));
             restartCopier(cluster);
             until(() -> sizesAt(cluster, COPIER).equals(List.of(5L)));
@@ -85,7 +85,7 @@ class CheckpointCopiesTests {
             for (long instance : List.of(nextInstance(cluster), nextInstance(cluster))) {
                 var _ = cluster.read(COPIER);
                 for (String node : List.of(ORIGIN, COPIER)) {
-                    var _ = cluster.node(node).learner().checkpointCalls().put(name, instance, null,
+                    var _ = cluster.node(node).learner().calls().checkpoints().put(name, instance, null,
                             _ -> new ByteArrayInputStream(bytes));
                 }
             }
@@ -113,14 +113,14 @@ class CheckpointCopiesTests {
             int objects = 10;
             for (int object = 0; object < objects; object++) {
                 String name = (object == 0 ? ObjectLayout.SKIPS : ObjectLayout.SNAPSHOTS) + object;
-                var _ = cluster.node(ORIGIN).learner().checkpointCalls().put(name, nextInstance(cluster), null,
+                var _ = cluster.node(ORIGIN).learner().calls().checkpoints().put(name, nextInstance(cluster), null,
                         _ -> new ByteArrayInputStream(bytes));
             }
             for (String node : List.of(ORIGIN, COPIER)) {
                 Path folder = directory.resolve(node + "/learner/checkpoints");
                 until(() -> CheckpointFiles.in(folder).size() == objects);
                 assertThat(CheckpointFiles.in(folder)).allSatisfy(file -> assertThat(file).hasSize(bytes.length + 56L));
-                assertThat(cluster.node(node).learner().states().newest()).as("the state for clients").isNotEmpty();
+                assertThat(cluster.node(node).learner().calls().states().newest()).as("the state for clients").isNotEmpty();
             }
         }
     }
@@ -132,7 +132,7 @@ class CheckpointCopiesTests {
     }
 
     private static void put(InProcessCluster cluster, long instance, int size) throws IOException {
-        var _ = cluster.node(ORIGIN).learner().checkpointCalls().put(NAME, instance, null,
+        var _ = cluster.node(ORIGIN).learner().calls().checkpoints().put(NAME, instance, null,
                 _ -> new ByteArrayInputStream(new byte[size]));
     }
 

@@ -129,7 +129,7 @@ class ClusterInOneJvmTests {
             assertThat(cluster.read("replica-0")).isEqualTo(cluster.submitted());
             LearnerPart learner = cluster.node("replica-0").learner();
             long last = learner.log().last();
-            assertThat(learner.trims().trim(String.valueOf(last), null, _ -> {}).instance()).isEqualTo(last);
+            assertThat(learner.calls().trims().trim(String.valueOf(last), null, _ -> {}).instance()).isEqualTo(last);
             until(() -> cluster.acceptor("replica-0").trimPoint() >= last);
         }
     }

@@ -65,7 +65,7 @@ final class DamagedCluster implements AutoCloseable {
 
     /** Stops a learner that has all values, so that they are in its sorted files. */
     void settle(int id) throws InterruptedException {
-        var _ = learner(id).readIndexes().await(60_000);
+        var _ = learner(id).calls().readIndexes().await(60_000);
         stop(id);
     }
 
@@ -91,9 +91,9 @@ final class DamagedCluster implements AutoCloseable {
 
     /** Has the acceptor drop all instances, so that only learners have them. */
     void trim() throws InterruptedException {
-        long last = learner(0).readIndexes().await(60_000).instance();
+        long last = learner(0).calls().readIndexes().await(60_000).instance();
         try {
-            learner(0).trims().trim(Long.toString(last), null, _ -> {});
+            learner(0).calls().trims().trim(Long.toString(last), null, _ -> {});
         } catch (ProblemException _) {
             // The request stands until the learners have stored the instances.
         }

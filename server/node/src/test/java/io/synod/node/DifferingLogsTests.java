@@ -38,8 +38,8 @@ class DifferingLogsTests {
             cluster.submit(10);
             cluster.start("replica-1");
 
-            until(() -> cluster.node("replica-1").learner().log().isSuspect());
-            assertThat(cluster.node("replica-1").learner().log().stopped()).contains("a majority of learners agrees");
+            until(() -> cluster.node("replica-1").learner().log().availability().isSuspect());
+            assertThat(cluster.node("replica-1").learner().log().availability().stopped()).contains("a majority of learners agrees");
             cluster.submit(1);
             assertThat(cluster.read("replica-0")).hasSize(13).isEqualTo(cluster.read("replica-2"));
         }

@@ -232,7 +232,7 @@ public final class InProcessCluster implements AutoCloseable {
     /** Returns all values that a learner keeps, once it has delivered all that was decided before this call. */
     public List<String> read(String name) throws InterruptedException {
         LearnerPart learner = node(name).learner();
-        long last = learner.readIndexes().await(WAIT_MAX.toMillis()).instance();
+        long last = learner.calls().readIndexes().await(WAIT_MAX.toMillis()).instance();
         List<String> values = new ArrayList<>();
         for (long instance = learner.log().first(); instance <= last; instance++) {
             for (ValueRun run : Objects.requireNonNull(learner.log().get(instance)).runs()) {

@@ -48,7 +48,7 @@ class KeptRetentionTests {
 
     /** Returns the limits that a learner reports. */
     private static String reported(InProcessCluster cluster, String name) {
-        LogSummaries summaries = cluster.node(name).learner().summaries();
+        LogSummaries summaries = cluster.node(name).learner().calls().summaries();
         until(() -> summaries.recent() != null);
         LogSummary log = Objects.requireNonNull(summaries.recent()).summary();
         return new RetentionLimits(log.retentionAgeMillis(), log.retentionBytes(), log.retentionInstances())
@@ -64,7 +64,7 @@ class KeptRetentionTests {
     }
 
     private static RetentionCalls calls(InProcessCluster cluster, String name) {
-        return cluster.node(name).learner().retention();
+        return cluster.node(name).learner().calls().retention();
     }
 
     private static void awaitLimits(InProcessCluster cluster, String name, String limits) {
@@ -78,7 +78,7 @@ class KeptRetentionTests {
         try (InProcessCluster cluster = cluster("learner.retention.age=30d")) {
             cluster.submit(1);
             // The learner reports its configured limits even before its own copy of the log has them.
-            until(() -> cluster.node(FIRST).learner().consumers()
+            until(() -> cluster.node(FIRST).learner().calls().consumers()
                     .ask(state -> !state.retention().policy().limits().equals(ChosenLimits.NONE)));
             awaitLimits(cluster, FIRST, limits);
             cluster.stop(FIRST);

@@ -98,7 +98,7 @@ class ServerNodeTests {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         for (int start = 0; start < 2; start++) {
             ServerNode node = replica(address);
-            assertThat(node.learner().readIndexes().await(30_000).logId().isKnown()).isTrue();
+            assertThat(node.learner().calls().readIndexes().await(30_000).logId().isKnown()).isTrue();
             node.close();
             node.close();
             assertThat(node.loop().state()).isEqualTo(EventLoop.State.STOPPED);
@@ -159,5 +159,4 @@ class ServerNodeTests {
             Thread.currentThread().interrupt();
         }
     }
-
 }

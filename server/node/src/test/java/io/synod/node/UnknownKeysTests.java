@@ -57,7 +57,7 @@ class UnknownKeysTests {
     }
 
     private static KeyFindings find(InProcessCluster cluster) throws InterruptedException {
-        return cluster.node(LEARNER).learner().keys().find(List.of(QuotedKey.digest(FIRST_KEY)));
+        return cluster.node(LEARNER).learner().calls().keys().find(List.of(QuotedKey.digest(FIRST_KEY)));
     }
 
     /** Only the first start after version 0.5.0 does not wait. That version had neither level 6 nor a scrub. */
@@ -105,7 +105,7 @@ class UnknownKeysTests {
                 cluster.start(LEARNER);
                 until(() -> logged.text().contains("is ready"));
             }
-            var _ = cluster.node(LEARNER).learner().readIndexes().await(60_000);
+            var _ = cluster.node(LEARNER).learner().calls().readIndexes().await(60_000);
             assertThat(find(cluster).state()).isEqualTo(KeyFindings.State.BEHIND);
 
             cluster.serve("/peer/records");

@@ -50,7 +50,7 @@ class OwnershipTests {
                 Arguments.of("waits for no lease", ConsumerLeases.class, "ConsumerLeases.leaseNanos", "W3: "),
                 Arguments.of("ends no lease", Learner.class, "ConsumerLeases.onRound", "process . has"),
                 Arguments.of("takes an overtaken claim", OwnershipTable.class, "OwnershipTable.hasChanged", "W1: "),
-                Arguments.of("serves an ended epoch", ReadFence.class, "ReadFence$Epochs.require", "W4: "),
+                Arguments.of("serves an ended epoch", ReadFence.class, "LogSources.requireEpoch", "W4: "),
                 Arguments.of("begins no generation", OwnershipTable.class, "OwnershipTable.reset", "W1: "),
                 Arguments.of("lets no script set an owner back", SessionTable.class, "OwnershipTable.onFailed", "W1: "),
                 Arguments.of("forgets a quiet renewal", Consumers.class, "ConsumerLeases.onRenewed", "one owner: "),

@@ -40,7 +40,7 @@ final class EmbeddedMember implements Member {
         // A loop that has ended leaves its last views behind.
         boolean runs = node.loop().state() == EventLoop.State.RUNNING;
         List<String> problems = new ArrayList<>(NodeProblems.ofMember(node));
-        String stopped = node.learner().log().stopped();
+        String stopped = node.learner().log().availability().stopped();
         if (runs && stopped != null) {
             problems.add("the learner delivers no more: " + stopped);
         }

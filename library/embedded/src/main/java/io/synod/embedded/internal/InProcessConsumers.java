@@ -19,18 +19,18 @@ final class InProcessConsumers {
     static ConsumerOwnership run(LearnerPart learner, String name, ConsumerAction action) throws InterruptedException {
         ConsumerOwnership answer = call(learner, name, action);
         if (action instanceof ConsumerAction.Report report && report.fault() != null) {
-            learner.failureMessages().report(answer, report.fault(), report.message());
+            learner.calls().failureMessages().report(answer, report.fault(), report.message());
         }
         return answer;
     }
 
     private static ConsumerOwnership call(LearnerPart learner, String name, ConsumerAction action)
             throws InterruptedException {
-        ConsumerCalls calls = learner.consumerCalls();
+        ConsumerCalls calls = learner.calls().consumerCalls();
         return switch (action) {
             case ConsumerAction.Read() -> calls.read(name);
             case ConsumerAction.Claim claim -> calls.claim(name, claim.owner(), claim.leaseMillis());
-            case ConsumerAction.Renew renew -> calls.renew(name, renew.epoch(), renew.fault(), learner.leasePeers());
+            case ConsumerAction.Renew renew -> calls.renew(name, renew.epoch(), renew.fault(), learner.calls().leaseSender()::tell);
             case ConsumerAction.Release release ->
                     calls.run(name, OwnerCalls.release(release.owner(), 0, release.fault()));
             case ConsumerAction.Park park -> calls.run(name, OwnerCalls.park(park.epoch(), park.fault()));

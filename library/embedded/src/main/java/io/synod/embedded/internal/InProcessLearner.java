@@ -218,7 +218,7 @@ final class InProcessLearner implements LearnerCalls {
     @Override
     public byte[] state() throws IOException, InterruptedException {
         try {
-            return learner().states().newest();
+            return learner().calls().states().newest();
         } catch (ProblemException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -258,7 +258,7 @@ final class InProcessLearner implements LearnerCalls {
     @Override
     public LogId loadSnapshot(String object, long instance, OutputStream into) throws IOException {
         try {
-            CheckpointCalls checkpoints = learner().checkpointCalls();
+            CheckpointCalls checkpoints = learner().calls().checkpoints();
             Checkpoint checkpoint = checkpoints.at(object, instance);
             checkpoints.writeTo(checkpoint, into);
             return checkpoint.logId();
@@ -270,7 +270,7 @@ final class InProcessLearner implements LearnerCalls {
     @Override
     public @Nullable ObjectHistory historyOf(String object) throws IOException {
         try {
-            return learner().states().historyOf(object);
+            return learner().calls().states().historyOf(object);
         } catch (ProblemException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -279,7 +279,7 @@ final class InProcessLearner implements LearnerCalls {
     @Override
     public void storeSnapshot(String object, LogId log, long instance, Body state) throws IOException {
         try {
-            learner().checkpointCalls().put(object, instance, log.toString(), replaced -> state.source().get());
+            learner().calls().checkpoints().put(object, instance, log.toString(), replaced -> state.source().get());
         } catch (ProblemException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -64,7 +64,7 @@ public final class CheckpointApi {
                                     + "'bytes':4096}]"))
             .problem(400, "The name is too long", "name is 'aaa...'; must have at most 100 bytes in UTF-8",
                     BAD_REQUEST)
-            .handledBy(served -> new CheckpointHandlers(served.learner().checkpointCalls())::list);
+            .handledBy(served -> new CheckpointHandlers(served.learner().calls().checkpoints())::list);
 
     public static final Call LATEST = new Call("GET", "/api/checkpoints/latest", "fetchLatestCheckpoint",
             "Fetch the newest checkpoint")
@@ -85,7 +85,7 @@ public final class CheckpointApi {
                     "the checkpoint at instance 1000 is not as the request asks; its ETag is"
                             + " \"00000000000abc12-1767323045000\"",
                     PRECONDITION_FAILED)
-            .handledBy(served -> new CheckpointHandlers(served.learner().checkpointCalls())::latest);
+            .handledBy(served -> new CheckpointHandlers(served.learner().calls().checkpoints())::latest);
 
     public static final Call FETCH = new Call("GET", "/api/checkpoints/{instance}", "fetchCheckpoint",
             "Fetch a checkpoint")
@@ -106,7 +106,7 @@ public final class CheckpointApi {
                     "the checkpoint at instance 1000 is not as the request asks; its ETag is"
                             + " \"00000000000abc12-1767323045000\"",
                     PRECONDITION_FAILED)
-            .handledBy(served -> new CheckpointHandlers(served.learner().checkpointCalls())::fetch);
+            .handledBy(served -> new CheckpointHandlers(served.learner().calls().checkpoints())::fetch);
 
     public static final Call STORE = new Call("PUT", "/api/checkpoints/{instance}", "storeCheckpoint",
             "Store a checkpoint")
@@ -150,7 +150,7 @@ public final class CheckpointApi {
             .parameter(text(HEADER, "If-Match",
                     "ETags of which the present checkpoint must have one; an asterisk for any."))
             .parameter(IF_NONE_MATCH).parameter(IF_UNMODIFIED_SINCE)
-            .handledBy(served -> new CheckpointHandlers(served.learner().checkpointCalls())::store);
+            .handledBy(served -> new CheckpointHandlers(served.learner().calls().checkpoints())::store);
 
     static final Call DELETE = new Call("DELETE", "/api/checkpoints/{instance}", "deleteCheckpoint",
             "Delete a checkpoint at all learners")
@@ -164,7 +164,7 @@ public final class CheckpointApi {
                     "instance is 'abc'; must be a whole number from 1", BAD_REQUEST)
             .problem(409, "This learner keeps nothing on disk",
                     "this learner keeps nothing on disk (paxos.learner.storage=memory)", NO_STORE)
-            .handledBy(served -> new CheckpointHandlers(served.learner().checkpointCalls())::delete);
+            .handledBy(served -> new CheckpointHandlers(served.learner().calls().checkpoints())::delete);
 
     static final List<Call> ALL = List.of(LIST, LATEST, FETCH, STORE, DELETE);
 

@@ -61,13 +61,13 @@ final class ConsumerApi {
             .limitedBy(request -> request.rights().requireConsumer(Access.READ, request.text("name")))
             .handledBy(served -> request -> {
                 ConsumerRequest call = new ConsumerRequest(request, served.learner());
-                ConsumerOwnership consumer = served.learner().consumerCalls().read(call.consumer());
-                served.learner().failureMessages().refresh(consumer);
+                ConsumerOwnership consumer = served.learner().calls().consumerCalls().read(call.consumer());
+                served.learner().calls().failureMessages().refresh(consumer);
                 call.answer(consumer);
             });
 
     private static final Call CLAIM = change("claim", "Become the owner of a consumer", "'owner':'shop-1/7f3a'",
-            call -> call.learner().consumerCalls().claim(call.admittedConsumer(), call.owner(), call.leaseMillis()))
+            call -> call.learner().calls().consumerCalls().claim(call.admittedConsumer(), call.owner(), call.leaseMillis()))
             .describedAs("Raises the epoch, which the owner's moves and reads then carry. The lease counts from when"
                     + " the request was sent. The present owner gets its epoch again. A refused claim writes nothing,"
                     + " so a standby repeats it, about four times a second.")

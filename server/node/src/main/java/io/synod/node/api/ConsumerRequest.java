@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record ConsumerRequest(Request request, LearnerPart learner) {
 
     ConsumerOwnership run(ConsumerCall call) throws IOException, InterruptedException {
-        return learner.consumerCalls().run(consumer(), call);
+        return learner.calls().consumerCalls().run(consumer(), call);
     }
 
     /** Runs a call that may report a fault, and keeps the fault's message. */
@@ -39,7 +39,7 @@ record ConsumerRequest(Request request, LearnerPart learner) {
 
     ConsumerOwnership reset() throws IOException, InterruptedException {
         ConsumerCall reset = OperatorCalls.reset(target());
-        return learner.consumerCalls().run(admittedConsumer(), reset);
+        return learner.calls().consumerCalls().run(admittedConsumer(), reset);
     }
 
     ConsumerOwnership park() throws IOException, InterruptedException {
@@ -50,7 +50,7 @@ record ConsumerRequest(Request request, LearnerPart learner) {
     /** Renews a lease, and keeps the message of its fault. */
     ConsumerOwnership renew() throws IOException, InterruptedException {
         return keepMessage(faultOfMessage(),
-                learner.consumerCalls().renew(consumer(), epoch(), faultIfAny(), learner.leasePeers()));
+                learner.calls().consumerCalls().renew(consumer(), epoch(), faultIfAny(), learner.calls().leaseSender()::tell));
     }
 
     private @Nullable ConsumerFault faultOfMessage() throws IOException, InterruptedException {
@@ -59,14 +59,14 @@ record ConsumerRequest(Request request, LearnerPart learner) {
 
     private ConsumerOwnership keepMessage(@Nullable ConsumerFault fault, ConsumerOwnership answer) throws IOException {
         if (fault != null) {
-            learner.failureMessages().report(answer, fault, request.text("message"));
+            learner.calls().failureMessages().report(answer, fault, request.text("message"));
         }
         return answer;
     }
 
     /** Answers with as much of the failures as the caller may see. */
     void answer(ConsumerOwnership consumer) throws IOException {
-        request.json(learner.failureMessages().shown(consumer, request.rights()::mayReadStream));
+        request.json(learner.calls().failureMessages().shown(consumer, request.rights()::mayReadStream));
     }
 
     /** Says in the audit log what is asked. The name comes last, since a long line is cut. */

@@ -86,24 +86,24 @@ final class PeerApi {
                     .handledBy(served -> request -> server(served).origins(request.number("first"),
                             request.number("last"), request.exchange())),
             call("GET", "/peer/failures", "transferFailures", "The messages of consumers' failures").sealed()
-                    .handledBy(served -> request -> server(served).failures(served.learner().failureMessages().held(),
+                    .handledBy(served -> request -> server(served).failures(served.learner().calls().failureMessages().held(),
                             request.exchange())),
             call("GET", LeaseCall.PATH, "renewLeases", "Begin the leases of consumers anew").sealed()
                     .parameter(text(QUERY, "claims", "The random numbers of the claims").required())
-                    .handledBy(served -> request -> served.learner().leaseCall().answer(
-                            served.learner().quietRenewals().take(LeaseCall.claimsIn(request.text("claims"))),
+                    .handledBy(served -> request -> served.learner().calls().leaseCall().answer(
+                            served.learner().calls().quietRenewals().take(LeaseCall.claimsIn(request.text("claims"))),
                             request.exchange())),
             call("GET", RemoteTables.PATH, "listConsumerNames", "The names of the consumers")
                     .handledBy(served -> request -> request.bytes(
                             String.join("\n", new LearnerTables(served.learner()).consumerNames())
                                     .getBytes(StandardCharsets.UTF_8))),
             call("GET", "/peer/state", "transferState", "The log's state at the last delivered instance")
-                    .handledBy(served -> held(served, request -> served.learner().states().newest())),
+                    .handledBy(served -> held(served, request -> served.learner().calls().states().newest())),
             call("GET", "/peer/object", "readObjectHistory", "The past of a replicated object; empty below level 4")
                     .limitedBy(request -> request.rights().requireObject(Access.READ, request.text("name")))
                     .parameter(text(QUERY, "name", "The name of the object").required())
                     .handledBy(served -> request -> {
-                        ObjectHistory history = served.learner().states().historyOf(request.text("name"));
+                        ObjectHistory history = served.learner().calls().states().historyOf(request.text("name"));
                         request.bytes(history == null ? new byte[0] : history.toBytes());
                     }),
             pageCall(PageRequest.LINEARIZABLE_PATH, "readBinaryPage", "A page of the log").linearizable(),
@@ -164,7 +164,7 @@ final class PeerApi {
     }
 
     private static PeerServer server(ServedNode served) {
-        return served.learner().peerServer();
+        return served.learner().calls().peerServer();
     }
 
     private static StreamChecks checks(ServedNode served) {

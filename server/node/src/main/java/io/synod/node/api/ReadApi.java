@@ -127,7 +127,7 @@ public final class ReadApi {
                     + " beginning, and this learner holds less than the cluster. Ask another learner.",
                     "within 3000 ms only 1 of the 2 required acceptors told this learner what they accepted",
                     NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
-            .handledBy(served -> new ValueReads(served.learner().log(), served.learner().readIndexes()::await,
+            .handledBy(served -> new ValueReads(served.learner().log(), served.learner().calls().readIndexes()::await,
                     served.subscribers(), ValueReads.IDLE));
 
     /** Each server binds this call to its own WebSocket. */
@@ -190,7 +190,7 @@ public final class ReadApi {
                     "within 10000 ms only 1 of the 2 required acceptors told this learner what they accepted",
                     NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
             .linearizable().handledBy(served -> request -> request.json(ReadPosition
-                    .await(served.learner().readIndexes(), request.query(), request.exchange().readIndex())));
+                    .await(served.learner().calls().readIndexes(), request.query(), request.exchange().readIndex())));
 
     static final Call STREAMS = new Call("GET", "/api/streams", "listStreams", "List the streams")
             .at(LEARNER).limitedByHandler()
@@ -226,7 +226,7 @@ public final class ReadApi {
             .handledBy(served -> {
                 StreamPages pages = new StreamPages(served.learner().log(), served.learner().index());
                 return new BudgetedAnswers(served.subscribers().budget(), Call.JSON, request -> RecordJson.bytes(
-                        pages.page(request.query(), request.rights(), served.learner().readIndexes()::await)));
+                        pages.page(request.query(), request.rights(), served.learner().calls().readIndexes()::await)));
             });
 
     static final Call CONSUMERS = new Call("GET", "/api/consumers", "listConsumers", "List the consumers")
@@ -240,9 +240,9 @@ public final class ReadApi {
                                     + "'movedAt':'2026-01-02T03:04:05.678Z','instancesBehind':3,'valuesBehind':17,"
                                     + "'retained':true,'retentionUsed':0.001}]}"))
             .handledBy(served -> request -> {
-                ConsumerList all = served.learner().consumers().list();
+                ConsumerList all = served.learner().calls().consumers().list();
                 Rights rights = request.rights();
-                request.json(new ConsumerList(all.logId(), served.learner().failureMessages().shown(
+                request.json(new ConsumerList(all.logId(), served.learner().calls().failureMessages().shown(
                         all.consumers().stream().filter(one -> rights.mayRead(Kind.CONSUMER, one.name())).toList(),
                         rights::mayReadStream)));
             });

@@ -180,9 +180,9 @@ final class ValueLines {
                         cursor.fence().admitDelivered();
                     }
                     requireToken();
-                    String paused = log.paused();
+                    String paused = log.availability().paused();
                     if (!hasMore && end == null && paused != null) {
-                        writeProblem(log.lacksRoom()
+                        writeProblem(log.availability().lacksRoom()
                                 ? new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, paused)
                                 : ProblemException.unavailable(ProblemType.UNAVAILABLE, paused));
                         return;
@@ -232,7 +232,7 @@ final class ValueLines {
         }
 
         private @Nullable String ended(LogWatch.Follower follower) {
-            String stopped = log.stopped();
+            String stopped = log.availability().stopped();
             return stopped != null ? stopped : follower.isReleased() ? "this learner stops" : null;
         }
 

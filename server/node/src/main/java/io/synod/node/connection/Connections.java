@@ -141,7 +141,7 @@ public final class Connections implements AutoCloseable {
     }
 
     CompletableFuture<ReadIndex> askReadIndex() {
-        return node.learner().readIndexes().ask();
+        return node.learner().calls().readIndexes().ask();
     }
 
     CallServer calls() {
@@ -161,8 +161,7 @@ public final class Connections implements AutoCloseable {
     }
 
     private String trouble(DeliveredLog log) {
-        String stopped = log.stopped();
-        String paused = stopped == null ? log.paused() : stopped;
+        String paused = log.availability().halted();
         if (paused != null) {
             return paused;
         }

@@ -119,7 +119,7 @@ final class SessionChannel implements RelayedBlock.Gate {
             SessionClaim asked = SessionMessages.readClaim(message);
             try {
                 rights.requireWriter();
-                claim = learner.relays().claim(asked, this::onOutput);
+                claim = learner.calls().relays().claim(asked, this::onOutput);
             } catch (ProblemException e) {
                 report(new SessionReport(LogId.UNKNOWN, 0,
                         List.of(new SessionReport.Denied(String.valueOf(e.getMessage())))));
@@ -138,8 +138,8 @@ final class SessionChannel implements RelayedBlock.Gate {
         lacksLook = false;
         RelayedBlock block = check(Bytes.wrap(message.array(), message.arrayOffset(), bytes), mayWait);
         if (block != null && mayWait) {
-            learner.relays().submit(claim, block);
-        } else if (block == null || lacksLook || !learner.relays().offer(claim, block)) {
+            learner.calls().relays().submit(claim, block);
+        } else if (block == null || lacksLook || !learner.calls().relays().offer(claim, block)) {
             free(bytes);
             return false;
         }
@@ -152,14 +152,14 @@ final class SessionChannel implements RelayedBlock.Gate {
         if (block == null) {
             throw new ProtocolException("a message has other entries than the values of one session");
         }
-        List<Digest> keys = learner.keys().isNeeded() ? block.keys() : List.of();
-        Map<Digest, KeyOriginal> originals = keys.isEmpty() ? Map.of() : learner.keys().findIfCurrent(keys);
+        List<Digest> keys = learner.calls().keys().isNeeded() ? block.keys() : List.of();
+        Map<Digest, KeyOriginal> originals = keys.isEmpty() ? Map.of() : learner.calls().keys().findIfCurrent(keys);
         // The application goes to another learner if this takes long.
         while (originals == null && mayWait) {
             if (!channel.isOpen()) {
                 throw new IOException("the channel has ended while the index of idempotency keys was behind");
             }
-            originals = learner.keys().awaitAndFind(keys);
+            originals = learner.calls().keys().awaitAndFind(keys);
         }
         if (originals == null) {
             return null;
@@ -185,7 +185,7 @@ final class SessionChannel implements RelayedBlock.Gate {
 
     private void release() {
         try {
-            learner.relays().release(claim);
+            learner.calls().relays().release(claim);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -217,7 +217,7 @@ final class SessionChannel implements RelayedBlock.Gate {
     private void replay(RelayOutput.ReplayNeeded needed) {
         long endNanos = System.nanoTime() + REPLAY_NANOS_MAX;
         try {
-            learner.relays().onReplayed(needed.claim(), needed.replay()
+            learner.calls().relays().onReplayed(needed.claim(), needed.replay()
                     .run(instance -> channel.isOpen() && System.nanoTime() - endNanos < 0 ? read(instance) : null));
         } catch (InterruptedException | ProblemException e) {
             channel.close(SubscriptionEnd.Kind.SERVICE_STOPS.code(), "this node is stopping");

@@ -46,7 +46,7 @@ public record HoldingSurvey(NodeCore core, ServiceCalls http, @Nullable LearnerP
         List<URI> addresses = peers.of(Stream.concat(next.learners().stream(), removed)
                 .filter(learner -> own == null || learner.id() != core.description().id()).toList());
         Map<NodeId, Holding> holdings = new ConcurrentHashMap<>();
-        if (own != null && !own.log().isSuspect()) {
+        if (own != null && !own.log().availability().isSuspect()) {
             holdings.put(core.identity().nodeId(), own.held().holding());
         }
         CountDownLatch open = new CountDownLatch(addresses.size());

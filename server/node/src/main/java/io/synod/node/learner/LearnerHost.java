@@ -7,6 +7,7 @@ import io.synod.logging.Logger;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.part.NodeCore;
 import io.synod.protocol.Levels;
+import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.runtime.loop.Loop;
@@ -31,5 +32,18 @@ public record LearnerHost(Loop loop, Supplier<Memberships> memberships, Supplier
         return new LearnerHost(core.loop(), core.node()::memberships,
                 new LearnerPeers(core.description(), core.node(), calls.scheme()), calls, core.placement().isAlone(),
                 core.keys()::ring, SpokenLevels.ofThisProcess(), core.statusLog(LearnerOutputs.class));
+    }
+
+    Membership newest() {
+        return memberships.get().newest();
+    }
+
+    boolean hasRetentionInLog() {
+        return newest().level() >= Levels.RETENTION;
+    }
+
+    /** Returns whether the learner may have joined a log that others have begun. */
+    boolean isAdded(LearnerServiceSettings configuration) {
+        return memberships.get().number() > 1 || configuration.continuation() != null;
     }
 }

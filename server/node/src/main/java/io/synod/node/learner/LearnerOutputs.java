@@ -19,11 +19,6 @@ import io.synod.learner.output.ValuesBuffered;
 import io.synod.learner.relay.RelayOutput;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.logging.Logger;
-import io.synod.node.learner.call.ErasureCalls;
-import io.synod.node.learner.call.ReadIndexes;
-import io.synod.node.learner.call.Relays;
-import io.synod.node.learner.call.RetentionCalls;
-import io.synod.node.learner.call.Trims;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.repair.MissingCheckpoints;
@@ -48,33 +43,23 @@ final class LearnerOutputs implements OutputSink {
     private final Learner learner;
     private final DeliveredLog delivered;
     private final LearnerStore store;
-    private final Trims trims;
-    private final ErasureCalls erasures;
+    private final ServedCalls calls;
     private final KeptErasures record;
-    private final ReadIndexes reads;
-    private final Relays relays;
     private final CatchUpClient catchUp;
     private final @Nullable MissingCheckpoints fetcher;
-
-    private final RetentionCalls retention;
 
     private long repairs;
     private long reproposedFirst;
     private long repairLineNanos = System.nanoTime() - REPAIR_LINE_NANOS;
 
-    LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, Trims trims,
-            ErasureCalls erasures, KeptErasures record, RetentionCalls retention,
-            ReadIndexes reads, Relays relays, CatchUpClient catchUp, @Nullable MissingCheckpoints fetcher, Logger log) {
+    LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, ServedCalls calls,
+            KeptErasures record, CatchUpClient catchUp, @Nullable MissingCheckpoints fetcher, Logger log) {
         this.log = log;
         this.learner = learner;
         this.delivered = delivered;
         this.store = store;
-        this.trims = trims;
-        this.erasures = erasures;
+        this.calls = calls;
         this.record = record;
-        this.retention = retention;
-        this.reads = reads;
-        this.relays = relays;
         this.catchUp = catchUp;
         this.fetcher = fetcher;
     }
@@ -84,14 +69,14 @@ final class LearnerOutputs implements OutputSink {
         if (output instanceof LearnerOutput learnerOutput) {
             accept(learnerOutput);
         } else if (output instanceof RelayOutput relayed) {
-            relays.onOutput(relayed);
+            calls.relays().onOutput(relayed);
         }
     }
 
     private void accept(LearnerOutput output) {
         switch (output) {
             case Delivered instance -> {
-                retention.onDelivered();
+                calls.retention().onDelivered();
                 delivered.nameLog(learner.logId());
                 record.delivered(learner.logId(), instance.instance(), instance.batch());
                 delivered.append(instance);
@@ -105,7 +90,7 @@ final class LearnerOutputs implements OutputSink {
                 Activities.record("snapshot", 0);
             }
             case LearnerRestored restored -> {
-                retention.onDelivered();
+                calls.retention().onDelivered();
                 delivered.nameLog(learner.logId());
                 delivered.restore(restored.snapshot(), learner.logState().lastErasure());
                 record.skipped(learner.logId(), restored.snapshot().instance(), learner.logState().lastErasure());
@@ -126,21 +111,21 @@ final class LearnerOutputs implements OutputSink {
                 // A read index of a new log can come before any acceptor has registered this learner. Under the former
                 // log's name, the waiting calls would accept positions that the new log has not taken over.
                 delivered.nameLog(readIndex.logId());
-                reads.onReadIndex(readIndex);
+                calls.readIndexes().onReadIndex(readIndex);
             }
             case LearnerStarted started -> log.info("Delivers from instance {} on", started.first());
             case LearnerStopped stopped -> {
                 log.error(
                         "Stopped after instance {}, {}: {}", stopped.delivered(), stopped.reason(), stopped.detail());
-                delivered.stop(stopped.detail(), stopped.reason().isOfContent());
-                reads.end(stopped.detail());
+                delivered.availability().stop(stopped.detail(), stopped.reason().isOfContent());
+                calls.readIndexes().end(stopped.detail());
                 // A doubt that an earlier run noted about the log is not overwritten.
                 if (stopped.reason().isOfContent() && learner.suspectLog() == null) {
                     store.suspect(new SuspectLog(stopped.reason(), stopped.detail()));
                 }
             }
             case LearnerNotice notice -> accept(notice);
-            case ErasureOutcome outcome -> erasures.onOutcome(outcome);
+            case ErasureOutcome outcome -> calls.erasures().onOutcome(outcome);
             case TrimOutcome outcome -> {
                 log.info(
                         "Trim up to instance {}: {}; acceptors have trimmed up to {}, learners hold {}",
@@ -148,7 +133,7 @@ final class LearnerOutputs implements OutputSink {
                         outcome.kind(),
                         outcome.trimPoints(),
                         outcome.held());
-                trims.onOutcome(outcome);
+                calls.trims().onOutcome(outcome);
             }
         }
     }
@@ -169,7 +154,7 @@ final class LearnerOutputs implements OutputSink {
                             changed.from(),
                             changed.reason(),
                             changed.to());
-            case LearnerNotice.CaughtUp caughtUp -> retention.onCaughtUp(caughtUp.present());
+            case LearnerNotice.CaughtUp caughtUp -> calls.retention().onCaughtUp(caughtUp.present());
             case LearnerNotice.GapRepaired gap -> repaired(gap);
             case LearnerNotice.MembershipChanged changed -> onMembership(changed.whyNoMember());
             case LearnerNotice.ContactChanged changed -> onContact(changed.whyCutOff());
@@ -204,8 +189,8 @@ final class LearnerOutputs implements OutputSink {
     }
 
     private void onMembership(@Nullable String whyNoMember) {
-        delivered.noMember(whyNoMember);
-        reads.refuse(whyNoMember);
+        delivered.availability().noMember(whyNoMember);
+        calls.readIndexes().refuse(whyNoMember);
         if (whyNoMember == null) {
             log.info("Is a member now");
         } else {
@@ -214,7 +199,7 @@ final class LearnerOutputs implements OutputSink {
     }
 
     private void onContact(@Nullable String whyCutOff) {
-        delivered.cutOff(whyCutOff);
+        delivered.availability().cutOff(whyCutOff);
         if (whyCutOff == null) {
             log.info("Follows the cluster again");
         } else {

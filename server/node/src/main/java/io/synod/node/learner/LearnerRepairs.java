@@ -20,7 +20,6 @@ import io.synod.node.learner.storage.CopyReader;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
-import io.synod.node.policy.retention.KeptBeginning;
 import io.synod.protocol.InstanceRanges;
 import java.io.IOException;
 import java.util.Objects;
@@ -64,22 +63,13 @@ public final class LearnerRepairs {
         }));
         instances = new MissingInstances(storage.copies(), walk, maintenance, holdings, peers, catchUp,
                 directory -> CopyReader.open(directory, store.engine(), walk.log().logId(), settings.continuation()),
-                retention::knowsLimits, () -> walk.log().isMember()
+                retention::knowsLimits, () -> walk.log().availability().isMember()
                         && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(),
                 Objects.requireNonNull(storage.retention()), checkpoints, walk.record(), maintenance, repairer,
                 walk.scheduler());
         repairer.add(scrubber);
-    }
-
-    /** Lets reads ask what the cluster keeps. It is called once the learner can state its own holding. */
-    void informReaders(LearnerServiceSettings settings) {
-        walk.log().cluster().follow(
-                () -> KeptBeginning.of(holdings.own(), holdings::remembered, settings.reliesOnOtherDisks()),
-                () -> holdings.census().lost(),
-                () -> settings.skipThrough().getAsLong() == 0 ? InstanceRanges.NONE
-                        : holdings.own().holes().intersection(holdings.census().givenUp()));
     }
 
     /** Takes each change of the store's holes, whoever has met them; null if none is left. */

@@ -55,7 +55,7 @@ public final class BinaryPages {
     }
 
     private boolean hasReached(LogEnd seen) throws InterruptedException {
-        return log.stopped() == null && log.paused() == null && !log.hasFormerName() && log.logId().equals(seen.log())
+        return log.availability().halted() == null && !log.hasFormerName() && log.logId().equals(seen.log())
                 && log.await(seen.instance(), LAG_NANOS_MAX);
     }
 

@@ -38,9 +38,9 @@ public final class EnvelopePages {
         if (first < 1) {
             throw ProblemException.badRequest("from is " + first + "; must be an instance from 1");
         }
-        if (log.isSuspect()) {
+        if (log.availability().isSuspect()) {
             throw ProblemException.unavailable(ProblemType.DOUBTED,
-                    "this learner stopped since its log may be wrong: " + log.stopped());
+                    "this learner stopped since its log may be wrong: " + log.availability().stopped());
         }
         if (!log.logId().toString().equals(logId)) {
             throw new ProblemException(HttpURLConnection.HTTP_CONFLICT, ProblemType.OTHER_LOG,

@@ -81,9 +81,8 @@ public final class ErasureReports {
             page.gaps().forEach(gap -> gaps.add(new ErasureList.Gap(gap.after() + 1, gap.through())));
             through = page.through();
         } while (items.size() < wanted && through < page.last());
-        String stopped = log.stopped();
         return new ErasureList(log.logId().toString(), items, through, through < page.last(), gaps.isEmpty(), gaps,
-                page.inherited(), stopped == null ? log.paused() : stopped);
+                page.inherited(), log.availability().halted());
     }
 
     private KeptErasures.Page page(long after, int limit) {

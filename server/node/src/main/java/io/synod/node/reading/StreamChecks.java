@@ -68,10 +68,10 @@ public final class StreamChecks {
         this.scheduler = learner.scheduler();
         this.log = learner.log();
         this.index = learner.index();
-        this.keys = learner.keys();
-        this.consumers = learner.consumers();
-        this.consumerCalls = learner.consumerCalls();
-        this.readIndexes = learner.readIndexes();
+        this.keys = learner.calls().keys();
+        this.consumers = learner.calls().consumers();
+        this.consumerCalls = learner.calls().consumerCalls();
+        this.readIndexes = learner.calls().readIndexes();
     }
 
     /**
@@ -219,7 +219,7 @@ public final class StreamChecks {
     private @Nullable AppendFindings knownConflicts(@Nullable String logId, AtomicAppend append) {
         LogId own = log.logId();
         if (append.conditions().isEmpty() || !append.moves().isEmpty() || !own.isKnown()
-                || !own.toString().equals(logId) || log.stopped() != null || log.paused() != null
+                || !own.toString().equals(logId) || log.availability().halted() != null
                 || log.hasFormerName()) {
             return null;
         }

@@ -84,10 +84,10 @@ public final class StreamErasures {
             throw ProblemException.badRequest("upTo is " + upTo + ", but the log ends with instance "
                     + (end.instance() - 1) + "; use the position that the list of streams or a read gave");
         }
-        learner.erasures().requireDurableLearner(log.logId(), end.instance() - 1);
+        learner.calls().erasures().requireDurableLearner(log.logId(), end.instance() - 1);
         long instance = decide(new LogEntry.Erasure(name, before));
         Boolean found = retains(name);
-        ErasureProgress progress = ask(() -> learner.erasures().progress(instance));
+        ErasureProgress progress = ask(() -> learner.calls().erasures().progress(instance));
         return new Made(instance, log.logId().toString(), progress.complete(), progress.missing(), found);
     }
 
@@ -119,7 +119,7 @@ public final class StreamErasures {
     private long decide(LogEntry.Erasure erasure) throws InterruptedException {
         ErasureOutcome outcome;
         try {
-            outcome = learner.erasures().erase(erasure, DECISION_WAIT);
+            outcome = learner.calls().erasures().erase(erasure, DECISION_WAIT);
         } catch (LoopUnavailableException e) {
             throw ProblemException.unavailable(e);
         }
@@ -137,8 +137,7 @@ public final class StreamErasures {
     }
 
     private String whyUndelivered() {
-        String stopped = log.stopped();
-        String known = stopped != null ? stopped : log.paused();
+        String known = log.availability().halted();
         return known != null ? known : "no leader had it decided within " + DECISION_WAIT.toSeconds() + " s";
     }
 
@@ -157,17 +156,17 @@ public final class StreamErasures {
         if (instance < 0) {
             throw ReadParameters.wrong("instance", Long.toString(instance), "0 or more");
         }
-        return describe(() -> learner.erasures().progress(instance));
+        return describe(() -> learner.calls().erasures().progress(instance));
     }
 
     /** Returns how far the last erasure that this learner has delivered has come; instance 0 if there is none. */
     public Progress latest() {
-        return describe(learner.erasures()::latest);
+        return describe(learner.calls().erasures()::latest);
     }
 
     /** A learner that has stopped or is no member asks nobody, so a caller would wait for it in vain. */
     private Progress describe(Supplier<ErasureProgress> question) {
-        String stopped = log.stopped();
+        String stopped = log.availability().stopped();
         if (stopped != null) {
             throw ProblemException.unavailable(ProblemType.STOPPED, "this learner delivers no more: " + stopped);
         }

@@ -89,8 +89,8 @@ public final class StreamPages {
         LogId logId = log.logId();
         return new Page(list.streams().stream().map(StreamPages::summary).toList(), nextOf(list), logId.toString(),
                 list.lastInstance(), admit(log) && wasComplete, ReadPosition.confirmation(readIndex, logId),
-                log.stopped(),
-                log.paused());
+                log.availability().stopped(),
+                log.availability().paused());
     }
 
     /**

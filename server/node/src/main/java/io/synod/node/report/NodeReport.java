@@ -94,7 +94,7 @@ public final class NodeReport {
         if (current != null) {
             current.roles().forEach((role, view) -> roles.put(NodeDescriptor.keyOf(role), view));
         }
-        LogSummaries.Recent recent = learner == null ? null : learner.summaries().recent();
+        LogSummaries.Recent recent = learner == null ? null : learner.calls().summaries().recent();
         return new NodeDescriptor(nodeInfo(), clusterInfo(current), loopInfo(current), transportInfo(),
                 peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
                         .toList(),

@@ -33,7 +33,7 @@ public record LearnerTables(LearnerPart learner) implements LogTables {
     }
 
     private int count(ToIntFunction<LogSummaries.Recent> counter) {
-        LogSummaries.Recent recent = learner.summaries().recent();
+        LogSummaries.Recent recent = learner.calls().summaries().recent();
         return recent == null ? 0 : counter.applyAsInt(recent);
     }
 
@@ -70,7 +70,7 @@ public record LearnerTables(LearnerPart learner) implements LogTables {
 
     private <T> T ask(T otherwise, Function<LogState, T> question) {
         try {
-            return learner.consumers().ask(question);
+            return learner.calls().consumers().ask(question);
         } catch (ProblemException e) {
             // The node's health reports a loop that does not answer.
             log.debug("A token's share is not checked: {}", e.getMessage());

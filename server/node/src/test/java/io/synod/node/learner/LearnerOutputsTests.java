@@ -1,17 +1,14 @@
 package io.synod.node.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 
 import io.synod.learner.Learner;
 import io.synod.learner.output.ReadIndex;
 import io.synod.logging.Logger;
-import io.synod.node.learner.call.ErasureCalls;
-import io.synod.node.learner.call.ReadIndexes;
-import io.synod.node.learner.call.Relays;
-import io.synod.node.learner.call.RetentionCalls;
-import io.synod.node.learner.call.Trims;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
@@ -27,12 +24,10 @@ class LearnerOutputsTests {
 
     @Test
     void aReadIndexOfANewLogEndsThePositionsThatTheLogHasNotTakenOver() {
-        DeliveredLog log = new DeliveredLog(16, 1 << 20);
-        log.takesOver(new Continuation(FORMER, 18));
+        DeliveredLog log = Logs.continuing(new Continuation(FORMER, 18));
         log.nameLog(FORMER);
         LearnerOutputs outputs = new LearnerOutputs(mock(Learner.class), log, mock(LearnerStore.class),
-                mock(Trims.class), mock(ErasureCalls.class), mock(KeptErasures.class),
-                mock(RetentionCalls.class), mock(ReadIndexes.class), mock(Relays.class),
+                mock(ServedCalls.class, RETURNS_MOCKS), mock(KeptErasures.class),
                 mock(CatchUpClient.class), null, mock(Logger.class));
 
         outputs.accept(new ReadIndex(1, RESTORED, 18));

@@ -9,7 +9,6 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import io.synod.answer.ProblemType;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.peer.PeerAddresses;
@@ -21,7 +20,6 @@ import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.policy.erasure.ErasureRecord;
-import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.problem.ProblemException;
 import io.synod.runtime.thread.Scheduler;
 import java.nio.file.Path;
@@ -44,7 +42,7 @@ class UnavailableStoreTests {
         when(store.snapshots()).thenReturn(List.of(1L));
         when(store.snapshotAtOrBelow(1)).thenThrow(failure);
         when(store.read(1)).thenThrow(failure).thenReturn(Deliveries.of(1, 1, "value"));
-        return new DeliveredLog(64, 1 << 20, store, Checkpoints.NONE, Erasures::new);
+        return new DeliveredLog(64, 1 << 20, store);
     }
 
     @Test

@@ -68,7 +68,7 @@ class EndedLogNotesTests {
             awaitEnd(cluster, end.log());
             for (String name : LEFT_OUT) {
                 assertThat(cluster.node(name).loop().rounds()).isZero();
-                until(() -> cluster.node(name).learner().log().stopped() != null);
+                until(() -> cluster.node(name).learner().log().availability().stopped() != null);
                 cluster.stop(name);
             }
         }
@@ -89,7 +89,7 @@ class EndedLogNotesTests {
 
             cluster.stop("learner-0");
             cluster.start("learner-0");
-            until(() -> cluster.node("learner-0").learner().log().stopped() != null);
+            until(() -> cluster.node("learner-0").learner().log().availability().stopped() != null);
 
             cluster.stop("learner-0");
             cluster.start("acceptor-0", newLog);

@@ -4,16 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import io.synod.answer.ValuePage;
 import io.synod.learner.output.ReadIndex;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogSearch;
+import io.synod.node.learner.log.LogSources;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
@@ -56,8 +57,11 @@ class PartialLogTests {
             first = growsAtARead ? 1 : first;
             return isHeld ? Deliveries.timed(Deliveries.of(instance, instance, "v"), 10 * instance) : null;
         });
-        log = new DeliveredLog(4, 1_000_000, store, Checkpoints.NONE, Erasures::new);
-        log.cluster().follow(() -> kept, () -> lost, () -> givenUp);
+        LogSources cluster = mock(LogSources.class, CALLS_REAL_METHODS);
+        when(cluster.keptFrom()).thenAnswer(_ -> kept);
+        when(cluster.lost()).thenAnswer(_ -> lost);
+        when(cluster.givenUp()).thenAnswer(_ -> givenUp);
+        log = new DeliveredLog(4, 1_000_000, store, null, cluster, Erasures::new);
     }
 
     private ValuePage page(String... pairs) throws InterruptedException {

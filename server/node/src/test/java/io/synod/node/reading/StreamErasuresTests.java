@@ -47,7 +47,7 @@ class StreamErasuresTests {
                 until(() -> erasures.latest().instance() == made.instance() && erasures.latest().complete());
             }
 
-            cluster.node("replica-0").learner().log().stop("the store failed", false);
+            cluster.node("replica-0").learner().log().availability().stop("the store failed", false);
             assertThatExceptionOfType(ProblemException.class).isThrownBy(at(cluster, 0)::latest)
                     .matches(problem -> problem.status() == 503 && problem.type() == ProblemType.STOPPED);
         }

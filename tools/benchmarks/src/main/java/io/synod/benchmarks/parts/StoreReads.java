@@ -5,10 +5,11 @@ import io.synod.file.StoreFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.LogState;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.IndexEngine;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.LogSources;
+import io.synod.node.learner.log.Selection;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.StoreReports;
@@ -40,7 +41,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /** Fills a learner's store with JSON events, and reads streams from it, in one process and without a network. */
-public final class StoreReads implements StoreReports, AutoCloseable {
+public final class StoreReads implements StoreReports, LogSources, AutoCloseable {
 
     private static final int EVENTS = 10;
     private static final long PAGE_BYTES = 1 << 20;
@@ -59,11 +60,15 @@ public final class StoreReads implements StoreReports, AutoCloseable {
                 new StoreIdentity("bench", RoleType.LEARNER, 0, new StorageId(1, 1), new CommitTag(0x1122334455L, -77)),
                 () -> ALL, _ -> {}, null, LogEngine.ROCKS, Scheduler.SYSTEM);
         var _ = store.recover();
-        log = new DeliveredLog(1 << 18, 64 << 20, store, Checkpoints.NONE, Erasures::new);
+        log = new DeliveredLog(1 << 18, 64 << 20, store, null, this, Erasures::new);
         log.nameLog(new LogId(1));
         index = new StreamIndex(log, directory.resolve(StreamIndex.DIRECTORY), IndexEngine.Opener.ROCKS,
                 Scheduler.SYSTEM);
-        log.selectBy(index::select);
+    }
+
+    @Override
+    public Selection select(StreamFilter filter) {
+        return index.select(filter);
     }
 
     /** Takes a directory, the number of streams, the events in a batch, and the bytes of an event. */

@@ -208,7 +208,7 @@ final class SnapshotTask<T> implements SnapshotWaiting {
         @Override
         public Newest newestSnapshot(String name) throws IOException {
             Answer<Newest> answer = ask(learner -> {
-                Checkpoint newest = learner.part().checkpointCalls().latest(name);
+                Checkpoint newest = learner.part().calls().checkpoints().latest(name);
                 return new Newest.Has(newest.instance(),
                         Duration.ofMillis(process.shared().events().wallMillis() - newest.timeMillis()));
             });
@@ -224,7 +224,7 @@ final class SnapshotTask<T> implements SnapshotWaiting {
         @Override
         public LogId loadSnapshot(String name, long instance, OutputStream into) throws IOException {
             Loaded found = valueOf(ask(learner -> {
-                CheckpointCalls calls = learner.part().checkpointCalls();
+                CheckpointCalls calls = learner.part().calls().checkpoints();
                 Checkpoint checkpoint = calls.at(name, instance);
                 ByteArrayOutputStream bytes = new ByteArrayOutputStream();
                 calls.writeTo(checkpoint, bytes);
@@ -236,7 +236,7 @@ final class SnapshotTask<T> implements SnapshotWaiting {
 
         @Override
         public @Nullable ObjectHistory historyOf(String object) throws IOException {
-            return valueOf(ask(learner -> Optional.ofNullable(learner.part().states().historyOf(object)))).orElse(null);
+            return valueOf(ask(learner -> Optional.ofNullable(learner.part().calls().states().historyOf(object)))).orElse(null);
         }
 
         @Override

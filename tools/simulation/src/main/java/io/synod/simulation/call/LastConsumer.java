@@ -86,7 +86,7 @@ public final class LastConsumer {
     private boolean delivers(HostedLearner service) {
         int id = service.learner().id();
         return service.log().logId().equals(checker.logId()) && checker.memberLearners().contains(id)
-                && !checker.isStopped(id) && service.log().stopped() == null
+                && !checker.isStopped(id) && service.log().availability().stopped() == null
                 && !service.learner().progress().needsPeer();
     }
 

@@ -110,7 +110,7 @@ public final class UrlConnection {
         DeliveredLog delivered = learner.log();
         if (answers(learner)) {
             heardNanos = host.nowNanos();
-            if (delivered.stopped() == null && delivered.paused() == null && !learner.part().isCatchingUp()) {
+            if (delivered.availability().halted() == null && !learner.part().isCatchingUp()) {
                 log = delivered.logId().isKnown() && !delivered.hasFormerName() ? delivered.logId() : log;
             } else if (random.chance(shared.channels.isHealed() ? 0.3 : 0.05)) {
                 leave("troubles");

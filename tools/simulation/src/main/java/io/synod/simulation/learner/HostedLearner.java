@@ -138,8 +138,8 @@ public final class HostedLearner {
             delivered = learner.delivered();
             around.checker().recorded(learner.id(), delivered);
         }
-        if (log().lacksRoom() != lacksRoom) {
-            lacksRoom = log().lacksRoom();
+        if (log().availability().lacksRoom() != lacksRoom) {
+            lacksRoom = log().availability().lacksRoom();
             around.checker().learnerBlocked(learner.id(), lacksRoom ? delivered : Long.MAX_VALUE);
         }
         if (log().erasures().first() > firstErasure) {

@@ -35,7 +35,7 @@ final class KeyIndexCheck {
 
     /** Keys go with their instances, so only a learner with the whole log is asked. */
     void check(boolean hasHoles) {
-        KeyIndex index = Objects.requireNonNull(part.keys().index());
+        KeyIndex index = Objects.requireNonNull(part.calls().keys().index());
         long last = part.log().last();
         if (last == checkedAt || last != part.role().delivered() || part.log().first() > 1 || hasHoles) {
             return;

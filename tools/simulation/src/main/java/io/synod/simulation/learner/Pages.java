@@ -79,7 +79,7 @@ public final class Pages {
 
     void wake() {
         waiting.removeIf(reader -> {
-            boolean isDue = reader.instance <= log.last() || log.stopped() != null;
+            boolean isDue = reader.instance <= log.last() || log.availability().stopped() != null;
             if (isDue) {
                 life.after(0, reader.action);
             }
@@ -99,7 +99,7 @@ public final class Pages {
         Collector collector = new Collector();
         try {
             ReadProblems.requireSameLog(log, named.toString(), start);
-            String why = log.stopped();
+            String why = log.availability().stopped();
             if (why != null && from.instance() > log.last()) {
                 throw new Refusal(Refusal.Reason.UNAVAILABLE, why);
             }

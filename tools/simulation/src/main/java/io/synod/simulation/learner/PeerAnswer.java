@@ -45,7 +45,7 @@ final class PeerAnswer implements PeerExchange {
 
     /** Has a server answer. A failure after the headers breaks the body off, as it would break the connection. */
     void serve(LearnerPart learner) {
-        PeerServer server = learner.peerServer();
+        PeerServer server = learner.calls().peerServer();
         try {
             switch (target.getPath()) {
                 case LOG_PATH -> server.log(number("from"), this);

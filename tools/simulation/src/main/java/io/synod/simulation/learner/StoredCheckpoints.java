@@ -58,7 +58,7 @@ public final class StoredCheckpoints {
      */
     public Checkpoint upload(String name, LogId named, long instance, Bytes bytes) throws IOException {
         around.keepingCheck().uploading(name, instance, bytes);
-        return part.checkpointCalls()
+        return part.calls().checkpoints()
                 .put(name, instance, named.toString(), _ -> new ByteArrayInputStream(bytes.toByteArray()))
                 .checkpoint();
     }

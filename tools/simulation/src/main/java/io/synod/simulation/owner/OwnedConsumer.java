@@ -107,7 +107,7 @@ public final class OwnedConsumer {
     }
 
     private ConsumerOwnership run(HostedLearner service, ConsumerAction action) throws InterruptedException {
-        ConsumerCalls calls = service.part().consumerCalls();
+        ConsumerCalls calls = service.part().calls().consumerCalls();
         String name = CONSUMER.name();
         return switch (action) {
             case ConsumerAction.Claim claim -> calls.claim(name, claim.owner(), claim.leaseMillis());
@@ -123,12 +123,12 @@ public final class OwnedConsumer {
 
     /** Carries a renewal to the other learners. */
     private List<CompletableFuture<Optional<LeaseReceipt>>> tell(HostedLearner from, long call) {
-        Ids learners = from.part().quietRenewals().learners().ids();
+        Ids learners = from.part().calls().quietRenewals().learners().ids();
         List<CompletableFuture<Optional<LeaseReceipt>>> receipts = new ArrayList<>();
         for (int id = 0; id < learners.end(); id++) {
             if (learners.contains(id) && id != from.learner().id()) {
                 CompletableFuture<Optional<LeaseReceipt>> receipt = new CompletableFuture<>();
-                http.call(from.host(), id, SECOND, peer -> peer.part().quietRenewals().take(List.of(call)).getFirst(),
+                http.call(from.host(), id, SECOND, peer -> peer.part().calls().quietRenewals().take(List.of(call)).getFirst(),
                         answer -> receipt.complete(answer instanceof Answer.Ok<LeaseReceipt> ok
                                 ? Optional.of(ok.value()) : Optional.empty()));
                 receipts.add(receipt);
@@ -142,7 +142,7 @@ public final class OwnedConsumer {
             Runnable succeeded) {
         http.call(host.host(), anyLearner(host, random), ANSWER_NANOS, service -> {
             new StreamChecks(service.part()).awaitPresent();
-            return service.part().consumerCalls().run(CONSUMER.name(), choice.at(service));
+            return service.part().calls().consumerCalls().run(CONSUMER.name(), choice.at(service));
         }, answer -> {
             if (answer instanceof Answer.Ok<ConsumerOwnership>) {
                 count("an operator", what);

@@ -152,9 +152,9 @@ public final class Backups {
             throw ProblemException.conflict(ProblemType.NO_STORE,
                     "this learner keeps its log in memory (paxos.learner.storage)");
         }
-        if (!log.isMember()) {
+        if (!log.availability().isMember()) {
             throw ProblemException.conflict(ProblemType.STOPPED,
-                    log.stopped() + ": take the copy of a learner that is a member");
+                    log.availability().stopped() + ": take the copy of a learner that is a member");
         }
         if (!durable.flush(FLUSH_MAX)) {
             // When a disk is failing, a copy that ends early is worth more than no copy.
@@ -165,7 +165,7 @@ public final class Backups {
         if (store.stored() < 1) {
             throw ProblemException.conflict(ProblemType.NOT_DELIVERED, "nothing is stored here yet");
         }
-        if (log.isSuspect()) {
+        if (log.availability().isSuspect()) {
             throw ProblemException.conflict(ProblemType.DAMAGED,
                     "what this learner stored may be wrong: take the copy of another learner");
         }

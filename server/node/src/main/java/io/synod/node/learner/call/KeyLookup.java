@@ -91,7 +91,7 @@ public final class KeyLookup implements AutoCloseable {
         if (index == null) {
             return KeyFindings.none(log.logId(), KeyFindings.State.NO_INDEX);
         }
-        if (!isNeeded && (!hasCaughtUp || log.paused() != null || log.stopped() != null)) {
+        if (!isNeeded && (!hasCaughtUp || log.availability().halted() != null)) {
             var unused = readIndexes.await(WAIT_MILLIS);
             hasCaughtUp = true;
         }

@@ -44,7 +44,7 @@ public final class LogStates {
      * @throws ProblemException if this learner cannot give the state now
      */
     public byte[] newest() throws IOException, InterruptedException {
-        if (log.isSuspect() || !log.logId().isKnown()) {
+        if (log.availability().isSuspect() || !log.logId().isKnown()) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
                     "this learner delivers no log that can be followed");
         }
@@ -60,7 +60,7 @@ public final class LogStates {
      * @throws ProblemException if this learner cannot tell now
      */
     public @Nullable ObjectHistory historyOf(String object) {
-        if (log.isSuspect() || !log.logId().isKnown() || log.hasFormerName()) {
+        if (log.availability().isSuspect() || !log.logId().isKnown() || log.hasFormerName()) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
                     "this learner delivers no log that can be followed");
         }

@@ -92,14 +92,14 @@ public final class ReadIndexes {
             }
             return readIndex;
         } catch (LoopUnavailableException e) {
-            String stopped = delivered.stopped();
+            String stopped = delivered.availability().stopped();
             throw stopped == null ? ProblemException.unavailable(e)
                     : ProblemException.unavailable(ProblemType.STOPPED, "this learner delivers no more: " + stopped);
         }
     }
 
     private ProblemException late(ReadWait wait, long waitMillis) {
-        String paused = delivered.paused();
+        String paused = delivered.availability().paused();
         return wait.isAnswered()
                 ? ProblemException.unavailable(ProblemType.NOT_DELIVERED,
                         "within " + waitMillis + " ms this learner has delivered up to"

@@ -7,8 +7,6 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamFilter;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,40 +16,24 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterLog {
 
     private final DeliveredLog log;
-    private volatile LongSupplier beginning = () -> Long.MAX_VALUE;
-    private volatile Supplier<InstanceRanges> lost = () -> InstanceRanges.NONE;
-    private volatile Supplier<InstanceRanges> givenUp = () -> InstanceRanges.NONE;
 
     ClusterLog(DeliveredLog log) {
         this.log = log;
     }
 
-    /**
-     * Sets the sources of what is known about the other learners.
-     *
-     * @param kept gives the result of {@link KeptBeginning#of}
-     * @param lostEverywhere gives the kept instances that no learner has
-     * @param accepted gives those of them that an operator has given up; every read of a stream calls it
-     */
-    public void follow(LongSupplier kept, Supplier<InstanceRanges> lostEverywhere, Supplier<InstanceRanges> accepted) {
-        beginning = kept;
-        lost = lostEverywhere;
-        givenUp = accepted;
-    }
-
     /** Returns the kept instances that no learner has, and whose loss an operator has accepted. */
     public InstanceRanges givenUp() {
-        return givenUp.get();
+        return log.sources().givenUp();
     }
 
     /** Returns whether no learner has a kept instance, or an operator has given it up. */
     public boolean isLost(long instance) {
-        return givenUp().contains(instance) || lost.get().contains(instance);
+        return givenUp().contains(instance) || log.sources().lost().contains(instance);
     }
 
     /** Returns the first instance that the cluster keeps, or {@link KeptBeginning#UNKNOWN}. */
     public long first() {
-        return Math.min(beginning.getAsLong(), log.first());
+        return Math.min(log.sources().keptFrom(), log.first());
     }
 
     /** Returns whether the cluster may keep a value of some streams, or any value for null, before an instance. */
@@ -130,7 +112,7 @@ public final class ClusterLog {
 
     /** Returns the damage as a reader is to be told of it. */
     RecordDamagedException judged(RecordDamagedException damage) {
-        InstanceRanges everywhere = lost.get();
+        InstanceRanges everywhere = log.sources().lost();
         return everywhere.contains(damage.instance()) ? damage.asLost(everywhere.around(damage.instance())) : damage;
     }
 }

@@ -3,7 +3,6 @@ package io.synod.node.learner.log;
 import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
@@ -21,10 +20,9 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * The delivered log as applications read it. The newest instances are in a {@link RecordWindow}, bounded in number and
  * bytes, and older instances come from the learner's store. The loop's thread writes; any number of threads read, each
  * at its own position, and wait for more. The writer takes no lock and never waits: it publishes an instance by a
- * volatile write and wakes one waiting reader, which wakes the other readers.
+ * volatile write and wakes the {@link Waiters}.
  */
 public final class DeliveredLog {
 
@@ -70,8 +68,10 @@ public final class DeliveredLog {
     private final int instancesMax;
     private final long bytesMax;
     private final LearnerStore store;
-    private final Checkpoints checkpoints;
-    private final ConcurrentLinkedQueue<Thread> waiting = new ConcurrentLinkedQueue<>();
+    private final @Nullable Continuation continuation;
+    private final LogSources sources;
+    private final Waiters waiters = new Waiters();
+    private final Availability availability = new Availability(waiters);
     private final UnfinishedErasures erasures;
     private final LogTimes times = new LogTimes(this);
     private final StreamOrigins origins = new StreamOrigins();
@@ -82,58 +82,53 @@ public final class DeliveredLog {
     private volatile long last;
     /** The instance of the last snapshot that was skipped to. Until the store has it, the store shows a former log. */
     private volatile long skippedTo;
-    private volatile @Nullable String stopped;
-    private volatile @Nullable String noMember;
-    private volatile @Nullable String paused;
-    private volatile @Nullable String cutOff;
-    private volatile boolean suspect;
-    private volatile @Nullable Continuation continuation;
-    private volatile boolean closing;
-    private volatile Function<StreamFilter, Selection> selections = filter -> filter::matches;
-    private volatile ReadFence.Epochs epochs = (consumer, epoch) -> {};
     private volatile StreamCache streamCache;
 
     /** Creates a log that is only in memory. */
     public DeliveredLog(int instancesMax, long bytesMax) {
-        this(instancesMax, bytesMax, new MemoryLearnerStore(StorageId.UNKNOWN), Checkpoints.NONE, Erasures::new);
+        this(instancesMax, bytesMax, new MemoryLearnerStore(StorageId.UNKNOWN));
+    }
+
+    /** Creates a log that stands alone on a store. */
+    public DeliveredLog(int instancesMax, long bytesMax, LearnerStore store) {
+        this(instancesMax, bytesMax, store, null, new LogSources() {}, Erasures::new);
     }
 
     /**
      * @param instancesMax how many instances are in memory at most; rounded up to a power of two
      * @param bytesMax how many bytes are in memory at most, the newest instance aside
      * @param store keeps the instances that are not in memory; appends continue after its recovered log
-     * @param checkpoints supplies the newest checkpoint, which is named to a reader whose position is gone
+     * @param continuation the parts of former logs that this log took over, within which positions are valid here
      * @param newErasures makes the machine that masks erased values
      */
-    public DeliveredLog(int instancesMax, long bytesMax, LearnerStore store, Checkpoints checkpoints,
-            Function<Map<Bytes, LogPosition>, Erasures> newErasures) {
+    public DeliveredLog(int instancesMax, long bytesMax, LearnerStore store, @Nullable Continuation continuation,
+            LogSources sources, Function<Map<Bytes, LogPosition>, Erasures> newErasures) {
         this.instancesMax = instancesMax < 2 ? 2 : Integer.highestOneBit(instancesMax - 1) << 1;
         this.bytesMax = bytesMax;
         this.store = store;
-        this.checkpoints = checkpoints;
+        this.continuation = continuation;
+        this.sources = sources;
         this.erasures = new UnfinishedErasures(store.unfinishedErasures(), newErasures);
         this.last = store.stored();
         this.window = new RecordWindow(last + 1, this.instancesMax, bytesMax);
         this.streamCache = emptyCache();
     }
 
-    /** Has filtered reads use an index. */
-    public void selectBy(Function<StreamFilter, Selection> index) {
-        selections = index;
+    LogSources sources() {
+        return sources;
     }
 
-    /** Sets the judge of the reads that carry a consumer's epoch. */
-    public void fenceBy(ReadFence.Epochs judge) {
-        epochs = judge;
+    Waiters waiters() {
+        return waiters;
     }
 
-    ReadFence.Epochs epochs() {
-        return epochs;
+    public Availability availability() {
+        return availability;
     }
 
     /** Returns what selects the values of a filter for one reader; null selects all. */
     public Selection select(@Nullable StreamFilter filter) {
-        return filter == null ? Selection.ALL : new WithoutErased(selections.apply(filter), filter);
+        return filter == null ? Selection.ALL : new WithoutErased(sources.select(filter), filter);
     }
 
     /** Returns what finds times in this log. */
@@ -155,6 +150,7 @@ public final class DeliveredLog {
     public void nameLog(LogId named) {
         if (!named.equals(logId)) {
             logId = named;
+            waiters.wake();
         }
     }
 
@@ -172,7 +168,7 @@ public final class DeliveredLog {
         window.append(delivered, store.stored());
         store.append(window, logId);
         last = instance;
-        wakeOne();
+        waiters.wake();
     }
 
     private void beginErasure(long instance, Bytes batch) {
@@ -183,10 +179,12 @@ public final class DeliveredLog {
 
     /**
      * Drops all streams, since an erased value may belong to several. A reader takes the cache before the mask, so a
-     * reader with the former mask fills a cache that no later reader gets (rule E2).
+     * reader with the former mask fills a cache that no later reader gets (rule E2). Whoever gives the store
+     * instances back calls this method too, and so wakes the indexes.
      */
     public void forgetCachedStreams() {
         streamCache = emptyCache();
+        waiters.wake();
     }
 
     private StreamCache emptyCache() {
@@ -224,7 +222,7 @@ public final class DeliveredLog {
         store.restore(snapshot);
         beginAt(snapshot.instance() + 1);
         last = snapshot.instance();
-        wakeOne();
+        waiters.wake();
     }
 
     /** Replaces the window. The former window keeps the records that the store has yet to commit. */
@@ -235,71 +233,14 @@ public final class DeliveredLog {
         former.release(store.stored());
     }
 
-    /**
-     * Says that nothing more will be delivered.
-     *
-     * @param reason why deliveries have stopped
-     * @param isSuspect whether the delivered values may be wrong
-     */
-    public void stop(String reason, boolean isSuspect) {
-        suspect = isSuspect;
-        stopped = reason;
-        wakeOne();
-    }
-
-    /**
-     * Records whether the learner is a member. Readers see a learner that is no member as stopped.
-     *
-     * @param why why the learner is no member, in words; null if it is a member
-     */
-    public void noMember(@Nullable String why) {
-        noMember = why;
-        wakeOne();
-    }
-
-    /** Returns whether the learner belongs to the cluster, as far as the learner knows. */
-    public boolean isMember() {
-        return noMember == null;
-    }
-
-    /**
-     * Pauses deliveries for lack of room on the disk, or resumes them.
-     *
-     * @param reason why deliveries pause; null to resume them
-     */
-    public void pause(@Nullable String reason) {
-        paused = reason;
-    }
-
-    /**
-     * Records whether the learner is cut off from the cluster. Readers see a learner that is cut off as paused.
-     *
-     * @param why why the log may be out of date here, in words; null if the learner follows the cluster
-     */
-    public void cutOff(@Nullable String why) {
-        cutOff = why;
-    }
-
-    /** Ends all waits because the service is about to end. This does not mean that the learner has failed. */
-    public void close() {
-        closing = true;
-        wakeOne();
-    }
-
     /** Returns the log's id, or {@link LogId#UNKNOWN} while the log has not been named. */
     public LogId logId() {
         return logId;
     }
 
-    /** Sets the parts of former logs that this log took over. Positions within those parts are valid here. */
-    public void takesOver(@Nullable Continuation former) {
-        continuation = former;
-    }
-
     /** Returns whether this log still has the id of an ended log, since no acceptor has named the new log yet. */
     public boolean hasFormerName() {
-        Continuation former = continuation;
-        return former != null && former.ends(logId);
+        return continuation != null && continuation.ends(logId);
     }
 
     /** Returns the continuation for a new log that takes this log over up to an instance. */
@@ -315,11 +256,10 @@ public final class DeliveredLog {
      */
     public boolean isOther(@Nullable String named, LogPosition position) {
         LogId known = logId;
-        Continuation former = continuation;
         return named != null && known.isKnown() && !named.equals(LogId.UNKNOWN.toString())
                 && !named.equals(known.toString())
-                && (former == null
-                        || !former.includes(named, position.instance() + (position.index() > 0 ? 1 : 0)));
+                && (continuation == null
+                        || !continuation.includes(named, position.instance() + (position.index() > 0 ? 1 : 0)));
     }
 
     /**
@@ -360,27 +300,6 @@ public final class DeliveredLog {
         return window.retainedBytes();
     }
 
-    /** Returns why deliveries have stopped; null while more deliveries may follow. */
-    public @Nullable String stopped() {
-        return stopped == null ? noMember : stopped;
-    }
-
-    /** Returns why deliveries are paused; null while they go on. */
-    public @Nullable String paused() {
-        String full = paused;
-        return full == null ? cutOff : full;
-    }
-
-    /** Returns whether deliveries are paused for lack of room on the disk. */
-    public boolean lacksRoom() {
-        return paused != null;
-    }
-
-    /** Returns whether the delivered values may be wrong, in which case no peer should take them over. */
-    public boolean isSuspect() {
-        return suspect;
-    }
-
     /**
      * Returns an instance; null if it has not been delivered yet.
      *
@@ -402,13 +321,13 @@ public final class DeliveredLog {
         } catch (RecordDamagedException e) {
             throw cluster.judged(e);
         }
-        if (delivered == null && closing && instance >= first()) {
+        if (delivered == null && availability.isClosing() && instance >= first()) {
             // A reader that is told that its position is gone would not come back after the restart.
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
                     "instance " + instance + " cannot be read, since the node has ended");
         }
         if (delivered == null) {
-            throw new PositionGoneException(LogPosition.atStartOf(instance), first(), checkpoints.newest(),
+            throw new PositionGoneException(LogPosition.atStartOf(instance), first(), sources.newestCheckpoint(),
                     cluster.first() <= instance);
         }
         return delivered;
@@ -493,43 +412,18 @@ public final class DeliveredLog {
      */
     public boolean await(long instance, long timeoutNanos) throws InterruptedException {
         long deadline = System.nanoTime() + timeoutNanos;
-        Thread reader = Thread.currentThread();
-        while (last < instance && !isOver()) {
-            long left = deadline - System.nanoTime();
-            if (left <= 0) {
-                return false;
-            }
-            waiting.add(reader);
-            // The reader checks again once it is queued, because an append just before that woke nobody.
-            if (last < instance && !isOver()) {
-                LockSupport.parkNanos(this, left);
-            }
-            if (!waiting.remove(reader)) {
-                wakeAll();
-            }
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
+        BooleanSupplier isOver = () -> last >= instance || availability.stopped() != null || availability.isClosing();
+        for (long left = timeoutNanos; left > 0 && !isOver.getAsBoolean(); left = deadline - System.nanoTime()) {
+            waiters.parkUnless(isOver, left);
         }
         return last >= instance;
     }
 
-    private boolean isOver() {
-        return stopped() != null || closing;
-    }
-
-    private void wakeOne() {
-        Thread reader = waiting.poll();
-        if (reader != null) {
-            LockSupport.unpark(reader);
-        }
-    }
-
     /**
-     * Wakes all waiting readers. A reader calls it after the writer took that reader out of the queue. The others stay
-     * in the queue, or each of them would call it too, and two readers would wake each other without end.
+     * Returns a shared future that completes when the log next gets instances, a name or another availability. Take it
+     * before looking at the log. Code that follows on it may run on the loop's thread, and must not wait.
      */
-    private void wakeAll() {
-        List.copyOf(waiting).forEach(LockSupport::unpark);
+    public CompletableFuture<Boolean> nextChange() {
+        return waiters.nextChange();
     }
 }

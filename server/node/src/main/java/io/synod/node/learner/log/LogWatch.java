@@ -117,7 +117,7 @@ public final class LogWatch implements AutoCloseable {
                     return passed(from);
                 }
                 while (found.get() == 0 && !isOver()) {
-                    long left = (log.paused() == null ? timeoutNanos : Math.min(timeoutNanos, PAUSED_NANOS))
+                    long left = (log.availability().paused() == null ? timeoutNanos : Math.min(timeoutNanos, PAUSED_NANOS))
                             - (System.nanoTime() - begun);
                     if (left <= 0) {
                         break;
@@ -181,7 +181,7 @@ public final class LogWatch implements AutoCloseable {
         }
 
         private boolean isOver() {
-            return released || closed || log.stopped() != null;
+            return released || closed || log.availability().stopped() != null;
         }
 
         private void wake(long instance) {
@@ -287,10 +287,10 @@ public final class LogWatch implements AutoCloseable {
                 if (woken >= REST_FROM_FOLLOWERS) {
                     TimeUnit.NANOSECONDS.sleep(Math.min(REST_NANOS_MAX, woken * REST_NANOS_EACH));
                 }
-                if (log.stopped() != null || log.paused() != null) {
+                if (log.availability().halted() != null) {
                     wakeEverybody();
                 }
-                if (log.stopped() != null || isUnused()) {
+                if (log.availability().stopped() != null || isUnused()) {
                     LockSupport.parkNanos(this, AWAIT_NANOS);
                 } else {
                     log.await(last + 1, awaitNanos);

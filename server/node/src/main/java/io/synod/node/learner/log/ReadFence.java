@@ -10,13 +10,6 @@ import io.synod.node.problem.ProblemException;
  */
 public final class ReadFence {
 
-    /** Judges epochs by a state that includes every instance of the delivered log. */
-    @FunctionalInterface
-    public interface Epochs {
-        /** @throws ProblemException of the type {@code FENCED} if the consumer has a higher epoch */
-        void require(String consumer, long epoch) throws InterruptedException;
-    }
-
     private final DeliveredLog log;
     private final String consumer;
     private final long epoch;
@@ -39,7 +32,7 @@ public final class ReadFence {
         if (instance > checkedThrough) {
             long last = log.last();
             try {
-                log.epochs().require(consumer, epoch);
+                log.sources().requireEpoch(consumer, epoch);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the read was interrupted");

@@ -74,23 +74,22 @@ public final class PeerServer {
     private final PeerSeals seals;
     private final PeerMembership membership;
     private final Supplier<RetentionLimits> retention;
-    private volatile long givenUpThrough;
+    private final long givenUpThrough;
     private final Semaphore transfers = new Semaphore(TRANSFERS_MAX);
 
-    /** @param retention supplies the limits that a learner on an empty directory may take from this one */
+    /**
+     * @param retention supplies the limits that a learner on an empty directory may take from this one
+     * @param givenUpThrough the instance up to which an operator has given this learner's holes up
+     */
     public PeerServer(DeliveredLog log, LearnerStore store, Checkpoints checkpoints, PeerSeals seals,
-            PeerMembership membership, Supplier<RetentionLimits> retention) {
+            PeerMembership membership, Supplier<RetentionLimits> retention, long givenUpThrough) {
+        this.givenUpThrough = givenUpThrough;
         this.retention = retention;
         this.seals = seals;
         this.membership = membership;
         this.log = log;
         this.store = store;
         this.checkpoints = checkpoints;
-    }
-
-    /** Sets the instance up to which an operator has given this learner's holes up. */
-    public void giveUpHoles(long through) {
-        givenUpThrough = through;
     }
 
     /** Writes the decided batches from an instance on as {@link LogFrames}, up to the log's end or a size limit. */
@@ -388,9 +387,9 @@ public final class PeerServer {
     }
 
     private void requireTrusted() {
-        if (log.isSuspect()) {
+        if (log.availability().isSuspect()) {
             throw ProblemException.unavailable(ProblemType.DOUBTED,
-                    "this learner stopped since its log may be wrong: " + log.stopped());
+                    "this learner stopped since its log may be wrong: " + log.availability().stopped());
         }
     }
 

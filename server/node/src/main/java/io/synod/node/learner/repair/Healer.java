@@ -53,7 +53,7 @@ final class Healer {
     @Nullable
     HealingStep next(Holding source) {
         Holding own = holdings.own();
-        if (erasures.log().isSuspect() || own.holes().isEmpty() && !own.wantsEarlier()) {
+        if (erasures.log().availability().isSuspect() || own.holes().isEmpty() && !own.wantsEarlier()) {
             return null;
         }
         // A step is no longer than the distance of two snapshots, so retention does not drop it again at once.

@@ -197,13 +197,13 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
                 LogWatch.letOthersRead();
                 continue;
             }
-            String why = delivered.stopped();
+            String why = delivered.availability().stopped();
             if (why != null && instance > delivered.last()) {
                 return SubscriptionEnd.Kind.LEARNER_STOPPED.end(why);
             }
             instance = NOT_BEHIND;
             boolean hasMore = cursor.await(follower, looksSoon ? UNNAMED_NANOS : pingDueNanos - System.nanoTime());
-            String paused = delivered.paused();
+            String paused = delivered.availability().paused();
             if (!hasMore && paused != null && !follower.isReleased()) {
                 return SubscriptionEnd.Kind.PAUSED.end(paused);
             }

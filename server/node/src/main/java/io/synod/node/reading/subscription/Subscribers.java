@@ -211,7 +211,7 @@ public final class Subscribers implements AutoCloseable {
         List<Subscriber> leaving = List.copyOf(sockets);
         leaving.forEach(subscriber -> subscriber.stop(SubscriptionEnd.Kind.SERVICE_STOPS));
         watch.close();
-        log.close();
+        log.availability().close();
         watch.awaitEnd();
         EndingWebSocket.awaitAll(leaving);
     }

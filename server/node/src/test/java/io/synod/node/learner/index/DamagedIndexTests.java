@@ -131,12 +131,11 @@ class DamagedIndexTests {
         Path file = files(".*\\.sst").getFirst();
         for (long back = 16; back <= Files.size(file); back *= 2) {
             try (StreamIndex index = IndexRig.index(log, flipped(file, Files.size(file) - back))) {
-                log.selectBy(index::select);
                 // The first reads may meet the damage, and the last reads use whichever index is then complete.
                 for (int round = 0; round < 2; round++) {
                     awaitComplete(index);
-                    assertThat(forwards()).as("%s bytes before the end", back).isEqualTo(OF_FILTER);
-                    assertThat(backwards()).as("%s bytes before the end", back).isEqualTo(OF_FILTER.reversed());
+                    assertThat(forwards(index)).as("%s bytes before the end", back).isEqualTo(OF_FILTER);
+                    assertThat(backwards(index)).as("%s bytes before the end", back).isEqualTo(OF_FILTER.reversed());
                 }
             }
         }
@@ -159,28 +158,27 @@ class DamagedIndexTests {
     void aFlipInAnyKindOfFileHidesNoValue() throws IOException {
         BitFlips flips = new BitFlips(directory.resolve("whole"), flip -> {
             try (StreamIndex index = IndexRig.index(log, flip.directory().resolve(StreamIndex.DIRECTORY))) {
-                log.selectBy(index::select);
                 awaitComplete(index);
-                assertThat(forwards()).isEqualTo(OF_FILTER);
+                assertThat(forwards(index)).isEqualTo(OF_FILTER);
             }
         });
         flips.inEach(FileKind.OF_AN_INDEX);
         flips.inLastHeaders(files("MANIFEST.*").getLast(), 1);
     }
 
-    private List<Long> forwards() {
+    private List<Long> forwards(StreamIndex index) {
         List<Long> found = new ArrayList<>();
         for (LogPosition next = LogPosition.atStartOf(1); next.instance() <= INSTANCES;) {
-            next = log.read(next, INSTANCES, Long.MAX_VALUE, log.select(FILTER),
+            next = log.read(next, INSTANCES, Long.MAX_VALUE, index.select(FILTER),
                     (instance, _, _, _, _) -> found.add(instance));
         }
         return found;
     }
 
-    private List<Long> backwards() {
+    private List<Long> backwards(StreamIndex index) {
         List<Long> found = new ArrayList<>();
         for (LogPosition next = LogPosition.atStartOf(INSTANCES + 1); next.instance() > 1;) {
-            next = LogSearch.readBackwards(log, next, INSTANCES, Long.MAX_VALUE, log.select(FILTER),
+            next = LogSearch.readBackwards(log, next, INSTANCES, Long.MAX_VALUE, index.select(FILTER),
                     (instance, _, _, _, _) -> found.add(instance));
         }
         return found;

@@ -8,6 +8,7 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.state.BufferedValues;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.checkpoint.LogAtLevel;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.policy.erasure.ErasurePass;
@@ -183,7 +184,8 @@ class ErasedLogTests {
         Checkpoint early = store.put("early", state.snapshot(LOG), new ByteArrayInputStream(new byte[] {1, 2}));
         assertThat(files()).contains("secret");
         store.eraseBuffered();
-        store.followLevel(() -> Levels.BOUND);
+        store = new CheckpointStore(directory, 2, new LogAtLevel(LOG, Levels.BOUND), () -> Long.MAX_VALUE, () -> 1_000,
+                null);
         Checkpoint late = store.put("late", state.snapshot(LOG), new ByteArrayInputStream(new byte[] {3}));
 
         assertThat(files()).doesNotContain("secret");

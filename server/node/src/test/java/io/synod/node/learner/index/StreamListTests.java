@@ -10,12 +10,10 @@ import static org.mockito.Mockito.withSettings;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.access.Rights;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
-import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.StreamPages;
 import io.synod.protocol.Bytes;
@@ -107,7 +105,7 @@ class StreamListTests {
             }
             return stored.get((int) instance - 1);
         });
-        DeliveredLog log = new DeliveredLog(4, 1_000_000, store, Checkpoints.NONE, Erasures::new);
+        DeliveredLog log = new DeliveredLog(4, 1_000_000, store);
         log.nameLog(id);
         return log;
     }
@@ -288,7 +286,7 @@ class StreamListTests {
     void aPageSaysThatValuesAreDroppedAndThatItsLearnerIsCutOff() throws InterruptedException {
         List.of("a-1", "b", "a-2", "a-3", "a-4").forEach(name -> write(List.of(name)));
         DeliveredLog log = logInMemory(4);
-        log.cutOff("no acceptor answers");
+        log.availability().cutOff("no acceptor answers");
         try (StreamIndex index = IndexRig.index(log, null)) {
             assertThat(new StreamPages(log, index)
                     .page(Map.of("prefix", new String[] {"a-*"}, "after", new String[] {"a-2"}, "linearizable",

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.log.Selection;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -22,11 +23,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +40,7 @@ import org.rocksdb.RocksDB;
 class StreamReadsTests {
 
     private final Random random = new Random(1);
+    private @Nullable StreamIndex opened;
 
     private static void append(DeliveredLog log, List<String> streams) {
         long instance = log.last() + 1;
@@ -75,11 +79,11 @@ class StreamReadsTests {
                 .isEqualTo(read(log, from, limit, () -> filter::matches));
     }
 
-    private static StreamIndex indexOf(DeliveredLog log, Path directory) {
+    private StreamIndex indexOf(DeliveredLog log, Path directory) {
         RocksDB.loadLibrary();
         log.nameLog(new LogId(7));
         StreamIndex index = IndexRig.index(log, directory);
-        log.selectBy(index::select);
+        opened = index;
         index.start();
         return index;
     }
@@ -95,7 +99,7 @@ class StreamReadsTests {
     /** The log drops instances, the ring wraps, the cache displaces streams, and one chain is too long to follow. */
     @Test
     void readsOfAGrowingLogReturnWhatAScanReturns(@TempDir Path directory) {
-        DeliveredLog log = new DeliveredLog(1_024, Long.MAX_VALUE);
+        DeliveredLog log = Logs.selectingBy(1_024, filter -> Objects.requireNonNull(opened).select(filter));
         try (StreamIndex index = indexOf(log, directory)) {
             for (int step = 0; step < 2_000; step++) {
                 append(log, Stream.generate(this::anyStream).limit(1 + random.nextInt(5)).toList());
@@ -115,7 +119,7 @@ class StreamReadsTests {
 
     @Test
     void aPrefixWithTooManyEntriesForTheIndexIsFoundInTheLog(@TempDir Path directory) {
-        DeliveredLog log = new DeliveredLog(1_024, Long.MAX_VALUE);
+        DeliveredLog log = Logs.selectingBy(1_024, filter -> Objects.requireNonNull(opened).select(filter));
         List<String> many = IntStream.range(0, 7_000).mapToObj(number -> "s-" + number).toList();
         for (int instance = 1; instance < 400; instance++) {
             append(log, instance % 100 == 0 ? many : List.of("other"));
@@ -128,9 +132,9 @@ class StreamReadsTests {
 
     @Test
     void aSecondReadLooksOnlyAtWhatIsNew() {
-        DeliveredLog log = new DeliveredLog(64, Long.MAX_VALUE);
         AtomicInteger lookedAt = new AtomicInteger();
-        log.selectBy(filter -> value -> lookedAt.incrementAndGet() > 0 && filter.matches(value));
+        DeliveredLog log =
+                Logs.selectingBy(64, filter -> value -> lookedAt.incrementAndGet() > 0 && filter.matches(value));
         for (int events = 1; events <= 10; events++) {
             append(log, List.of("ann"));
             requireAsAScan(log, 1, 100, "ann");
@@ -143,9 +147,9 @@ class StreamReadsTests {
     void theCacheGivesWayToAFullHeapDuringARead() {
         long words = Runtime.getRuntime().maxMemory() / Long.BYTES;
         assumeTrue(words < Integer.MAX_VALUE / 2, "one array must be able to exceed the heap");
-        DeliveredLog log = new DeliveredLog(64, Long.MAX_VALUE);
         AtomicInteger lookedAt = new AtomicInteger();
-        log.selectBy(filter -> value -> lookedAt.incrementAndGet() > 0 && filter.matches(value));
+        DeliveredLog log =
+                Logs.selectingBy(64, filter -> value -> lookedAt.incrementAndGet() > 0 && filter.matches(value));
         append(log, List.of("ann"));
         requireAsAScan(log, 1, 100, "ann");
         append(log, List.of("other"));

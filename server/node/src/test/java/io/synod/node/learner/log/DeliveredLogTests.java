@@ -10,11 +10,9 @@ import static org.mockito.Mockito.when;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.output.ValueRun;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.MemoryLearnerStore;
-import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -68,7 +66,7 @@ class DeliveredLogTests {
             assertThat(ManagementFactory.getThreadMXBean().getThreadInfo(reader.threadId()).getWaitedCount())
                     .isLessThan(5L * instances);
         }
-        later.close();
+        later.availability().close();
         for (Thread reader : readers) {
             reader.join();
         }
@@ -98,7 +96,7 @@ class DeliveredLogTests {
         LearnerStore store = mock(LearnerStore.class);
         when(store.first()).thenReturn(1L);
         when(store.read(anyLong())).thenAnswer(call -> Deliveries.of(call.getArgument(0)));
-        DeliveredLog log = new DeliveredLog(4, 1_000_000, store, Checkpoints.NONE, Erasures::new);
+        DeliveredLog log = new DeliveredLog(4, 1_000_000, store);
         log.append(Deliveries.of(1, 1, "a"));
         log.restore(new LearnerSnapshot(50, LogId.UNKNOWN, Bytes.EMPTY), 0);
         assertThat(log.first()).isEqualTo(51);
@@ -124,7 +122,7 @@ class DeliveredLogTests {
 
     @Test
     void whatIsReadBeforeDamageIsGivenAndWhoBeginsThereIsTold() {
-        DeliveredLog log = new DeliveredLog(4, 1_000_000, damagedStore(9, 5), Checkpoints.NONE, Erasures::new);
+        DeliveredLog log = new DeliveredLog(4, 1_000_000, damagedStore(9, 5));
         assertThat(read(log, new LogPosition(4, 0), 100)).containsExactly("4:0 1/1#4=v4", "next 5:0");
         assertThatThrownBy(() -> read(log, new LogPosition(5, 0), 100)).isInstanceOf(RecordDamagedException.class)
                 .hasMessageContaining("instance 5 is damaged");
@@ -138,7 +136,7 @@ class DeliveredLogTests {
         when(store.first()).thenReturn(1L);
         when(store.stored()).thenReturn(1_000_000L);
         when(store.read(anyLong())).thenAnswer(call -> Deliveries.of(call.getArgument(0)));
-        DeliveredLog log = new DeliveredLog(4, 1_000_000, store, Checkpoints.NONE, Erasures::new);
+        DeliveredLog log = new DeliveredLog(4, 1_000_000, store);
         assertThat(read(log, new LogPosition(1, 0), 100))
                 .containsExactly("next " + (1 + DeliveredLog.INSTANCES_A_READ) + ":0");
     }
@@ -188,9 +186,9 @@ class DeliveredLogTests {
     @Test
     void aReaderThatMeetsTheCloseIsNotToldThatItsPositionIsGone() {
         LearnerStore store = new MemoryLearnerStore(StorageId.UNKNOWN);
-        DeliveredLog log = new DeliveredLog(8, 1_000_000, store, Checkpoints.NONE, Erasures::new);
+        DeliveredLog log = new DeliveredLog(8, 1_000_000, store);
         log.append(Deliveries.of(1, 1, "a"));
-        log.close();
+        log.availability().close();
         assertThat(log.get(1)).isNotNull();
         store.close();
         assertThat(log.retainedBytes()).isZero();
@@ -233,10 +231,10 @@ class DeliveredLogTests {
         assertThat(log.await(1, -5)).isFalse();
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<Boolean> reader = readers.submit(() -> log.await(1, TimeUnit.SECONDS.toNanos(20)));
-            log.stop("below the trim point", false);
+            log.availability().stop("below the trim point", false);
             assertThat(reader.get(10, TimeUnit.SECONDS)).isFalse();
         }
-        assertThat(log.stopped()).isEqualTo("below the trim point");
+        assertThat(log.availability().stopped()).isEqualTo("below the trim point");
     }
 
     @Test

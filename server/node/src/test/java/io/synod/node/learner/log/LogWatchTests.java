@@ -197,7 +197,7 @@ class LogWatchTests {
             assertThat(one.get()).isNull();
             Future<@Nullable LogPosition> other =
                     followers.submit(() -> follow(null, new LogPosition(1, 0), new CountDownLatch(1)));
-            log.stop("below the trim point", false);
+            log.availability().stop("below the trim point", false);
             assertThat(other.get()).isNull();
         }
     }
@@ -210,6 +210,8 @@ class LogWatchTests {
         AtomicLong last = new AtomicLong(4);
         DeliveredLog damaged = mock(DeliveredLog.class, withSettings().stubOnly());
         when(damaged.last()).thenAnswer(_ -> last.get());
+        Waiters waiters = new Waiters();
+        when(damaged.availability()).thenReturn(new Availability(waiters));
         when(damaged.await(anyLong(), anyLong())).thenAnswer(_ -> {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             return false;

@@ -47,7 +47,7 @@ public final class BufferedExchange implements PeerExchange {
 
     /** Answers as {@link #ask(PeerServer, HttpExchange)} does, and also the calls that need the whole learner. */
     public static byte[] ask(LearnerPart learner, HttpExchange http) throws IOException {
-        PeerServer server = learner.peerServer();
+        PeerServer server = learner.calls().peerServer();
         BufferedExchange exchange = new BufferedExchange(http);
         switch (http.getRequestURI().getPath()) {
             case "/peer/stored" -> server.stored(learner.held().holding(), exchange);

@@ -13,9 +13,9 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.learner.checkpoint.LogAtLevel;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.MemoryLearnerStore;
-import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.policy.exchange.CheckpointExchange.Offer;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
@@ -71,17 +71,23 @@ class CheckpointTransfersTests {
     private HttpServer server;
     private PeerSource peer;
 
-    private CheckpointStore open(String folder) {
-        return new CheckpointStore(directory.resolve(folder), 3, () -> LOG, () -> Long.MAX_VALUE, () -> 1, null);
+    private CheckpointStore open(String folder, int level) {
+        return new CheckpointStore(directory.resolve(folder), 3, new LogAtLevel(LOG, level), () -> Long.MAX_VALUE,
+                () -> 1, null);
+    }
+
+    private void openOwn(int level) {
+        own = open("own", level);
+        transfers = new CheckpointTransfers(own);
     }
 
     @BeforeEach
     void serve() throws IOException {
-        theirs = open("theirs");
-        own = open("own");
+        theirs = open("theirs", Levels.OLDEST);
+        own = open("own", Levels.OLDEST);
         transfers = new CheckpointTransfers(own);
         MemoryLearnerStore store = new MemoryLearnerStore(StorageId.UNKNOWN);
-        log = new DeliveredLog(8, 1 << 20, store, new Checkpoints(theirs), Erasures::new);
+        log = new DeliveredLog(8, 1 << 20, store);
         log.nameLog(LOG);
         EntryWriter batch = new EntryWriter(64);
         batch.genesis(new LogEntry.Genesis(SessionLimits.DEFAULT));
@@ -94,7 +100,7 @@ class CheckpointTransfersTests {
                 Membership.configured(Levels.OLDEST, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1)),
                 Levels.OWN);
         PeerServer served =
-                new PeerServer(log, store, new Checkpoints(theirs), seals, membership, () -> RetentionLimits.NONE);
+                new PeerServer(log, store, new Checkpoints(theirs), seals, membership, () -> RetentionLimits.NONE, 0);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/peer", exchange -> {
             try (exchange) {
@@ -149,7 +155,7 @@ class CheckpointTransfersTests {
     @ParameterizedTest
     @ValueSource(ints = {Levels.RETENTION, Levels.BARE_CHECKPOINTS})
     void aSnapshotIsExtendedByTheDeliveredValuesOfItsObject(int level) throws Exception {
-        own.followLevel(() -> level);
+        openOwn(level);
         deliver(1, value("other", 0), value("seats", 1));
         deliver(2, value("seats", 1), value("seats", 2));
 
@@ -163,7 +169,7 @@ class CheckpointTransfersTests {
     @ParameterizedTest
     @ValueSource(ints = {Levels.RETENTION, Levels.BARE_CHECKPOINTS})
     void aDeletionInTheLogDropsTheStateAndWhatCameBeforeIt(int level) throws Exception {
-        own.followLevel(() -> level);
+        openOwn(level);
         deliver(1, value("seats", 1), value("seats", -1, new byte[] {2, '#', 12}), value("seats", 2));
 
         ObjectLayout.Contents contents = extended();
@@ -175,7 +181,7 @@ class CheckpointTransfersTests {
     @ParameterizedTest
     @ValueSource(ints = {Levels.RETENTION, Levels.BARE_CHECKPOINTS})
     void nothingIsTakenFromAPeerThatHasChangedToAnotherLog(int level) throws Exception {
-        own.followLevel(() -> level);
+        openOwn(level);
         transfers.copy(peer, LOG, OFFER);
         deliver(1, value("seats", 1));
         log.nameLog(new LogId(7));
@@ -196,8 +202,8 @@ class CheckpointTransfersTests {
         deliver(1, value("seats", 1));
         transfers.extend(peer, LOG, SEATS);
 
-        assertThat(open("own").all()).map(Checkpoint::instance).containsExactly(1L, 2L);
-        assertThat(open("own").atOrBelow(2)).isNull();
+        assertThat(open("own", Levels.OLDEST).all()).map(Checkpoint::instance).containsExactly(1L, 2L);
+        assertThat(open("own", Levels.OLDEST).atOrBelow(2)).isNull();
     }
 
     @ParameterizedTest
@@ -206,8 +212,7 @@ class CheckpointTransfersTests {
         Checkpoint books = theirs.put("books", state.snapshot(LOG), new ByteArrayInputStream(SNAPSHOT));
         Checkpoint seats = Objects.requireNonNull(theirs.newest(SEATS));
         for (int level : List.of(Levels.RETENTION, Levels.BARE_CHECKPOINTS)) {
-            CheckpointStore store = open("theirs");
-            store.followLevel(() -> level);
+            CheckpointStore store = open("theirs", level);
             if (scrubs) {
                 var _ = store.check(seats) + store.check(books);
             } else {
@@ -219,7 +224,7 @@ class CheckpointTransfersTests {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         theirs.writeTo(seats, bytes);
         assertThat(bytes.toByteArray()).isEqualTo(ObjectLayout.checkpointOf(SNAPSHOT));
-        assertThat(open("theirs").all()).containsExactly(books, seats);
+        assertThat(open("theirs", Levels.OLDEST).all()).containsExactly(books, seats);
     }
 
     @Test
@@ -227,7 +232,7 @@ class CheckpointTransfersTests {
         try (InputStream fixture = CheckpointTransfersTests.class.getResourceAsStream("/bare-0.6.0.checkpoint")) {
             Files.copy(Objects.requireNonNull(fixture), directory.resolve("own/" + CheckpointFiles.fileName(SEATS, 1)));
         }
-        CheckpointStore store = open("own");
+        CheckpointStore store = open("own", Levels.OLDEST);
         Checkpoint seats = Objects.requireNonNull(store.at(SEATS, 1));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         store.writeTo(seats, bytes);

@@ -16,12 +16,12 @@ import io.synod.learner.setup.SuspectLog;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.learner.checkpoint.LogAtLevel;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreReports;
-import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.policy.exchange.CheckpointExchange.Offer;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
@@ -185,9 +185,9 @@ class PeerTransferTests {
     private PeerSource source;
 
     private PeerServer peerServer(Checkpoints checkpoints) {
-        return new PeerServer(new DeliveredLog(2, 1, store, checkpoints, Erasures::new), store, checkpoints,
+        return new PeerServer(new DeliveredLog(2, 1, store), store, checkpoints,
                 new PeerSeals(() -> this.serverKeys, CLUSTER, new SplittableRandom(1)),
-                new PeerMembership(() -> served, Levels.OWN), () -> RetentionLimits.NONE);
+                new PeerMembership(() -> served, Levels.OWN), () -> RetentionLimits.NONE, 0);
     }
 
     private static Memberships membership(int number, int level) {
@@ -280,9 +280,8 @@ class PeerTransferTests {
     /** Retention may cut the log where it keeps no snapshot, so that a checkpoint is the earliest state. */
     @Test
     void e3ALaterSnapshotIsOfferedInPlaceOfACheckpointThatLacksAHeldValue(@TempDir Path directory) throws Exception {
-        CheckpointStore kept =
-                new CheckpointStore(directory, 2, () -> LogId.UNKNOWN, () -> Long.MAX_VALUE, () -> 1_000, null);
-        kept.followLevel(() -> Levels.BOUND);
+        CheckpointStore kept = new CheckpointStore(directory, 2, new LogAtLevel(LogId.UNKNOWN, Levels.BOUND),
+                () -> Long.MAX_VALUE, () -> 1_000, null);
         peerServer = peerServer(new Checkpoints(kept));
         LogState state = stateAt(FIRST);
         kept.put("shop", state.snapshot(LogId.UNKNOWN), InputStream.nullInputStream());

@@ -29,7 +29,7 @@ class LogWatchInterleavingTests {
 
     private static void end(LogWatch watch, DeliveredLog log) throws Exception {
         watch.close();
-        log.close();
+        log.availability().close();
         awaitThreads(watch, "thread");
     }
 
@@ -51,7 +51,7 @@ class LogWatchInterleavingTests {
             together(() -> require(follower.await(START, LONG) != null, "the follower gets the instance"),
                     () -> log.append(FIRST));
             together(() -> require(follower.await(LogPosition.atStartOf(2), LONG) == null, "the log has ended"),
-                    () -> log.stop("the learner has failed", false));
+                    () -> log.availability().stop("the learner has failed", false));
             end(watch, log);
         });
     }

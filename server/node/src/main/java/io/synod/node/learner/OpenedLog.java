@@ -1,0 +1,82 @@
+package io.synod.node.learner;
+
+import io.synod.learner.Learner;
+import io.synod.learner.setup.SuspectLog;
+import io.synod.node.learner.call.KeyLookup;
+import io.synod.node.learner.call.ReadIndexes;
+import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.learner.index.KeyIndex;
+import io.synod.node.learner.index.StreamIndex;
+import io.synod.node.learner.log.Availability;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.LogSources;
+import io.synod.node.learner.repair.Scrubber;
+import io.synod.protocol.Levels;
+import io.synod.protocol.LogId;
+import io.synod.protocol.membership.Continuation;
+
+/** A learner's delivered log, with the checkpoints and the index that lie beside its store. */
+record OpenedLog(LearnerStorage storage, DeliveredLog log, Checkpoints checkpoints, StreamIndex index) {
+
+    private record CheckpointedLog(DeliveredLog log, LearnerHost host) implements CheckpointStore.Log {
+
+        @Override
+        public LogId id() {
+            return log.logId();
+        }
+
+        @Override
+        public long last() {
+            return log.last();
+        }
+
+        @Override
+        public int level() {
+            return host.newest().level();
+        }
+    }
+
+    static OpenedLog open(LearnerHost host, Learner role, LearnerStorage storage, LogSources sources) {
+        LearnerServiceSettings settings = storage.configuration();
+        LearnerPlatform platform = storage.platform();
+        Continuation former = settings.continuation();
+        DeliveredLog log = new DeliveredLog(settings.memory().instances(), settings.memory().bytes(), storage.store(),
+                former, sources, platform.machines()::erasures);
+        // Until acceptors name the new log, the stored instances belong to the former log.
+        log.nameLog(former != null && !role.logId().isKnown() && log.last() > 0 ? former.log() : role.logId());
+        Availability availability = log.availability();
+        SuspectLog suspect = role.suspectLog();
+        if (suspect != null) {
+            availability.stop(suspect.text(), true);
+        }
+        // A node that has failed delivers nothing more, and its readers must not take the log for merely idle.
+        host.loop().whenEnded(() -> {
+            Throwable failure = host.loop().failure();
+            if (failure != null) {
+                availability.stop("the learner has failed: " + failure.getMessage(), availability.isSuspect());
+            }
+        });
+        CheckpointStore checkpoints = !settings.isDurable() ? null
+                : new CheckpointStore(settings.directory().resolve(CheckpointStore.DIRECTORY),
+                        settings.checkpointsKept(), new CheckpointedLog(log, host),
+                        () -> storage.store().freeBytes() - settings.freeBytesMin(),
+                        platform.scheduler()::currentTimeMillis, former);
+        return new OpenedLog(storage, log, new Checkpoints(checkpoints),
+                new StreamIndex(log, settings.isDurable() ? settings.directory().resolve(StreamIndex.DIRECTORY) : null,
+                        platform.indexEngine(), platform.scheduler()));
+    }
+
+    /** Opens the index of idempotency keys. The scrub must not have begun in this process. */
+    KeyLookup openKeys(Learner role, ReadIndexes readIndexes) {
+        LearnerServiceSettings settings = storage.configuration();
+        LearnerPlatform platform = storage.platform();
+        KeyIndex onDisk = !settings.isDurable() || settings.keysKeptFor().isZero() ? null
+                : new KeyIndex(log, index, settings.directory(), platform.indexEngine(), settings.keysKeptFor(),
+                        platform.scheduler());
+        // Level 6 and the scrub came with the index, so each of them proves that a missing index was lost.
+        boolean mayBeUpgraded = log.last() > 0 && settings.continuation() == null
+                && role.logState().nextLevel() < Levels.BARE_CHECKPOINTS && !Scrubber.hasRunIn(settings.directory());
+        return new KeyLookup(log, onDisk, readIndexes, mayBeUpgraded, platform.scheduler());
+    }
+}
