@@ -6,6 +6,7 @@ import io.synod.learner.output.ReadIndex;
 import io.synod.learner.view.ReadWait;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
+import io.synod.role.Invariant;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.loop.LoopUnavailableException;
 import io.synod.runtime.thread.Scheduler;
@@ -181,6 +182,10 @@ public final class ReadIndexes {
 
     /** Passes a read index to the requests that wait for it. The loop's thread calls it. */
     public void onReadIndex(ReadIndex readIndex) {
+        // A learner that begins after a trim counts the trimmed instances before it has delivered any.
+        long last = delivered.last();
+        Invariant.check(last == 0 || readIndex.instance() <= last, "M12",
+                "reads of instance %d are served, but only %d is readable", readIndex.instance(), last);
         List<Waiter> served = new ArrayList<>();
         synchronized (waiting) {
             while (!waiting.isEmpty() && !waiting.getFirst().cameAfter(readIndex.question())) {

@@ -4,6 +4,7 @@ import io.synod.node.learner.index.IndexEngine.Cursor;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.role.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -178,14 +179,21 @@ final class IndexTable implements AutoCloseable {
         segments.add(instance);
     }
 
+    /** No search would find an entry that lies before its segment. */
+    private byte[] newEntry(Bytes name, long instance) {
+        long segment = segments.last();
+        Invariant.check(instance >= segment, "S12", "instance %d is indexed in the segment from %d", instance, segment);
+        return entry(segment, name, instance);
+    }
+
     void add(StreamEnd end) throws IOException {
-        engine.put(entry(segments.last(), end.name(), end.instance()),
+        engine.put(newEntry(end.name(), end.instance()),
                 ByteBuffer.allocate(Integer.BYTES + Long.BYTES).putInt(end.index()).putLong(end.millis()).array());
     }
 
     /** Notes an instance that has a copy of a stream's value, and does not deliver that copy. */
     void addUndelivered(Bytes name, long instance) throws IOException {
-        engine.put(undelivered(entry(segments.last(), name, instance)), NOTHING);
+        engine.put(undelivered(newEntry(name, instance)), NOTHING);
     }
 
     /** Turns the key of an entry, or the start of such a key, into the key of an undelivered copy. */
@@ -212,7 +220,7 @@ final class IndexTable implements AutoCloseable {
     /** Notes an instance that cannot be read. Every search stops there. */
     void addDamaged(long instance) throws IOException {
         hasDamaged = true;
-        engine.put(entry(segments.last(), DAMAGED.name(), instance), NOTHING);
+        engine.put(newEntry(DAMAGED.name(), instance), NOTHING);
     }
 
     void add(Totals totals) throws IOException {

@@ -11,6 +11,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.role.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -146,6 +147,7 @@ final class KeyTable implements AutoCloseable {
 
     /** Adds the keys of the next instance to the next commit. */
     void add(Delivered delivered) throws IOException {
+        Invariant.check(delivered.instance() >= next, "U6", "the keys of %d are indexed twice", delivered.instance());
         // The other keys of the same instance may already have pushed a key out of the log's table.
         long usesBefore = uses.get();
         Map<Numbered, Entry> entries = entriesOf(delivered);

@@ -20,6 +20,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.role.Invariant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -157,6 +158,8 @@ public final class DeliveredLog {
     /** Appends the instance after the last one. Only the loop's thread calls it; it does not wait. */
     public void append(Delivered delivered) {
         long instance = delivered.instance();
+        Invariant.check(last == 0 || instance == last + 1, "S7", "instance %d is delivered after %d", instance, last);
+        checkStore();
         if (last == 0) {
             beginAt(instance);
         }
@@ -169,6 +172,14 @@ public final class DeliveredLog {
         store.append(window, logId);
         last = instance;
         waiters.wake();
+    }
+
+    /** Acceptors trim by what the store reports, and readers are told that all before its beginning is gone. */
+    private void checkStore() {
+        long stored = store.stored();
+        long first = store.first();
+        Invariant.check(stored <= last, "S9", "instance %d is stored, but only %d is delivered", stored, last);
+        Invariant.check(first <= last + 1, "S12", "the store begins at %d, but only %d is delivered", first, last);
     }
 
     private void beginErasure(long instance, Bytes batch) {
@@ -205,6 +216,8 @@ public final class DeliveredLog {
 
     /** Replaces a stored instance with its rewritten form, if it is in memory. Only the loop's thread calls it. */
     public void replaceInMemory(Delivered rewritten) {
+        Invariant.check(rewritten.instance() <= store.stored(), "E3",
+                "instance %d is rewritten while the store may be committing it", rewritten.instance());
         window.replace(rewritten);
     }
 
@@ -214,6 +227,8 @@ public final class DeliveredLog {
      * @param lastErasure the log's last instance with an erasure; 0 if there is none
      */
     public void restore(LearnerSnapshot snapshot, long lastErasure) {
+        Invariant.check(snapshot.instance() > last, "S7", "the log skips from %d to %d", last, snapshot.instance());
+        checkStore();
         if (lastErasure > last) {
             // The dropped instances stay in the store's files, and may have values that the skipped log erases.
             beginErasure(snapshot.instance(), Bytes.EMPTY);
