@@ -16,9 +16,9 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.runtime.thread.Scheduler;
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,6 @@ public final class ConsumerCalls {
 
     /** An owner must have time left to renew its lease at another learner. */
     private static final long CALL_MILLIS = 3_000;
-    private static final Duration GRACE_POLL = Duration.ofMillis(50);
 
     /** A renewal waits for others for this part of its lease. Clients ask a second learner after 200 ms. */
     private static final int HOLD_SHARE = 100;
@@ -50,7 +49,7 @@ public final class ConsumerCalls {
 
     /** Runs {@link OwnerCalls#claim}. */
     public ConsumerOwnership claim(String consumer, String owner, int leaseMillis) throws InterruptedException {
-        ConsumerCall claim = OwnerCalls.claim(owner, leaseMillis, consumers.drawClaimNumber());
+        ConsumerCall claim = OwnerCalls.claim(owner, leaseMillis, consumers.claimNumbers().draw());
         long begunNanos = begin();
         LeaseReceipt.Learners among = quiet.learners();
         return leased(takeSteps(consumer, claim, begunNanos, 0), among, begunNanos);
@@ -86,7 +85,8 @@ public final class ConsumerCalls {
         if (moves.stream().allMatch(move -> move.hasEpoch() || !move.from().isBefore(move.to()))) {
             return;
         }
-        for (long begunNanos = scheduler.nanoTime();; scheduler.sleep(GRACE_POLL)) {
+        for (long begunNanos = scheduler.nanoTime();;) {
+            CompletableFuture<Boolean> change = consumers.log().nextChange();
             long waitedNanos = scheduler.nanoTime() - begunNanos;
             long graceNanos = consumers
                     .ask(state -> moves.stream().mapToLong(move -> graceNanos(move, state)).max().orElseThrow());
@@ -101,6 +101,7 @@ public final class ConsumerCalls {
                 }
                 return;
             }
+            var unused = scheduler.awaitDone(change, graceNanos - waitedNanos);
         }
     }
 

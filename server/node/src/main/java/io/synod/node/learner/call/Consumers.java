@@ -32,30 +32,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Says where the consumers of the log are, and how far each is behind. Thread-safe. */
-public final class Consumers {
-
-    private final Learner learner;
-    private final Loop loop;
-    private final DeliveredLog log;
-    private final StreamIndex index;
-    private final Supplier<Retention> retention;
-    private final ClaimNumbers claimNumbers;
-    private final Scheduler scheduler;
-
-    public Consumers(Learner learner, Loop loop, DeliveredLog log, StreamIndex index, Supplier<Retention> retention,
-            ClaimNumbers claimNumbers, Scheduler scheduler) {
-        this.claimNumbers = claimNumbers;
-        this.scheduler = scheduler;
-        this.learner = learner;
-        this.loop = loop;
-        this.log = log;
-        this.index = index;
-        this.retention = retention;
-    }
-
-    long drawClaimNumber() {
-        return claimNumbers.draw();
-    }
+public record Consumers(Learner learner, Loop loop, DeliveredLog log, StreamIndex index, Supplier<Retention> retention,
+        ClaimNumbers claimNumbers, Scheduler scheduler) {
 
     /** Asks the log's state on the loop. */
     public <T> T ask(Function<LogState, T> question) throws InterruptedException {

@@ -166,7 +166,8 @@ public final class KeyIndex implements AutoCloseable {
             isAnnounced = true;
             logger.info("The index of idempotency keys is ready, up to instance {}", now.next() - 1);
         }
-        return isBehind ? Step.BEHIND : Step.CURRENT;
+        boolean hasAll = now.next() > log.last() && now.hole == 0 && now.cutAt <= log.first();
+        return isBehind ? Step.BEHIND : hasAll ? Step.CURRENT : Step.HINDERED;
     }
 
     private boolean isReadable(long instance) {

@@ -27,7 +27,9 @@ final class LogFollower<T> implements AutoCloseable {
     enum Step {
         /** The next step is due at once. */
         BEHIND,
-        /** The table has all that can be read now. */
+        /** The table lacks something that cannot be taken now, so the step is tried again after a rest. */
+        HINDERED,
+        /** Nothing is left to do until the log changes. */
         CURRENT,
         /** The table must be made again. */
         OUTDATED
@@ -69,6 +71,8 @@ final class LogFollower<T> implements AutoCloseable {
 
     // Only the task uses the following fields.
     private @Nullable IndexEngine engine;
+    private @Nullable CompletableFuture<Boolean> awaited;
+    private long lastSeen;
     private long retryNanos;
     private boolean hasFailedBefore;
 
@@ -97,6 +101,7 @@ final class LogFollower<T> implements AutoCloseable {
     /** Has the table made again. It answers no question meanwhile. */
     void rebuild() {
         isOutdated = true;
+        task.unpark();
     }
 
     /** Returns the table's answer, or the other value if there is no usable table. The question must not wait. */
@@ -137,8 +142,8 @@ final class LogFollower<T> implements AutoCloseable {
                 closeTable();
                 return Scheduler.END;
             }
-            boolean isDue = scheduler.nanoTime() - retryNanos >= 0 && log.logId().isKnown();
-            return isDue && step() != Step.CURRENT ? 0 : kind.rest.toNanos();
+            long pauseNanos = retryNanos - scheduler.nanoTime();
+            return pauseNanos > 0 ? pauseNanos : follow();
         } catch (IOException | RuntimeException e) {
             // Rebuilding cures a damaged file. A failure that returns has another cause, such as a full disk.
             Duration pause = hasFailedBefore ? kind.retry : Duration.ZERO;
@@ -152,6 +157,25 @@ final class LogFollower<T> implements AutoCloseable {
         } finally {
             stepped.getAndSet(new CompletableFuture<>()).complete(true);
         }
+    }
+
+    /** Takes a step, and returns the time until the next one. Only a log that was idle for a whole rest is awaited. */
+    private long follow() throws IOException {
+        CompletableFuture<Boolean> change = log.nextChange();
+        boolean isIdle = lastSeen == log.last();
+        lastSeen = log.last();
+        Step step = log.logId().isKnown() ? step() : Step.CURRENT;
+        if (step == Step.BEHIND || step == Step.OUTDATED || closed) {
+            return 0;
+        }
+        if (step == Step.HINDERED || !isIdle || isOutdated) {
+            return kind.rest.toNanos();
+        }
+        if (!change.equals(awaited)) {
+            awaited = change;
+            var unused = change.thenRun(task::unpark);
+        }
+        return change.isDone() ? 0 : Long.MAX_VALUE;
     }
 
     private Step step() throws IOException {

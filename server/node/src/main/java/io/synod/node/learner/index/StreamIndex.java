@@ -137,7 +137,8 @@ public final class StreamIndex implements AutoCloseable {
         progress = next;
         if (next.end().instance() > log.last() || next.end().equals(from.end())) {
             building = new ProgressLog(logger, scheduler::nanoTime);
-            return Step.CURRENT;
+            boolean hasAll = next.end().instance() > log.last() && !opened.beginsAfter(log.first());
+            return hasAll ? Step.CURRENT : Step.HINDERED;
         }
         building.report("The index of streams has reached instance {} of {}", next.end().instance() - 1, log.last());
         return Step.BEHIND;

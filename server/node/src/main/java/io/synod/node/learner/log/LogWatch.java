@@ -39,7 +39,7 @@ public final class LogWatch implements AutoCloseable {
      */
     private static final long PAUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long AWAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long END_MILLIS_MAX = 1_000;
     private static final int VALUES_A_SCAN = 8_192;
     private static final long BYTES_A_SCAN = 16L << 20;
 
@@ -168,6 +168,9 @@ public final class LogWatch implements AutoCloseable {
                     found.set(0);
                 } else if (interest.progress()) {
                     untold.add(this);
+                    if (wanted < scanned.instance()) {
+                        LockSupport.unpark(thread);
+                    }
                 }
                 return alarm();
             }
@@ -261,12 +264,12 @@ public final class LogWatch implements AutoCloseable {
         wakeEverybody();
     }
 
-    /** Waits for the end of the watch's thread. It ends at once when both the watch and the log are closed. */
+    /** Waits for the end of the watch's thread. It ends at once when the watch is closed. */
     public void awaitEnd() {
         Thread watcher = thread;
         try {
             if (watcher != null) {
-                watcher.join(TimeUnit.NANOSECONDS.toMillis(AWAIT_NANOS));
+                watcher.join(END_MILLIS_MAX);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -283,6 +286,7 @@ public final class LogWatch implements AutoCloseable {
         try {
             while (!closed) {
                 long last = log.last();
+                var causes = log.availability().causes();
                 long awaitNanos = wakeConcerned(last);
                 if (woken >= REST_FROM_FOLLOWERS) {
                     TimeUnit.NANOSECONDS.sleep(Math.min(REST_NANOS_MAX, woken * REST_NANOS_EACH));
@@ -290,10 +294,12 @@ public final class LogWatch implements AutoCloseable {
                 if (log.availability().halted() != null) {
                     wakeEverybody();
                 }
-                if (log.availability().stopped() != null || isUnused()) {
-                    LockSupport.parkNanos(this, AWAIT_NANOS);
+                if (isUnused() && !closed) {
+                    LockSupport.park(this);
                 } else {
-                    log.await(last + 1, awaitNanos);
+                    log.waiters().parkUnless(
+                            () -> closed || log.last() != last || !causes.equals(log.availability().causes()),
+                            awaitNanos);
                 }
             }
         } catch (InterruptedException e) {
@@ -354,7 +360,7 @@ public final class LogWatch implements AutoCloseable {
             return progressDueNanos - now;
         }
         if (untold.isEmpty() || untold.first().wanted >= scanned.instance()) {
-            return AWAIT_NANOS;
+            return Long.MAX_VALUE;
         }
         untold.removeFirst().wake(scanned.instance());
         progressDueNanos = now + PROGRESS_NANOS;

@@ -36,6 +36,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -88,6 +89,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private final StoreErasures erasures;
     private volatile NavigableMap<Long, Bytes> unfinished = Collections.emptyNavigableMap();
 
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final AtomicInteger reviewsLeft = new AtomicInteger();
     private volatile @Nullable LogExtent extent;
 
@@ -132,7 +134,7 @@ public final class DurableLearnerStore implements LearnerStore {
         this.logEngine = logEngine;
         this.scheduler = scheduler;
         this.pacing = pacing;
-        StoreWork work = new StoreWork(records, change -> hand(change, 0), () -> failure == null && !ending, scheduler);
+        StoreWork work = new StoreWork(records, change -> hand(change, 0), ended, scheduler);
         erasures = new StoreErasures(path, work);
         healing = new StoreHealing(work, damage, this::extent);
         thread = scheduler.newThread("paxos-learner-storage", this::run);
@@ -422,6 +424,7 @@ public final class DurableLearnerStore implements LearnerStore {
 
     private void fail(Throwable cause) {
         failure = cause.toString();
+        ended.complete(true);
         log.error("The store in {} failed, and the learner stops: {}", path, cause.toString());
         if (!(cause instanceof ResourceExhaustedException)) {
             try {
@@ -529,6 +532,7 @@ public final class DurableLearnerStore implements LearnerStore {
     @Override
     public void close() {
         ending = true;
+        ended.complete(true);
         // The last commit may have to wait for a merge of the purge.
         records.stopErasing();
         thread.unpark();

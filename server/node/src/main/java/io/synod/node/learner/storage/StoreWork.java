@@ -3,19 +3,15 @@ package io.synod.node.learner.storage;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * Lets a thread that erases or heals work on a store's engine, in step with the commits of the store's own thread.
  *
  * @param hand hands a change to the store's thread
- * @param isCommitting says whether the store has neither failed nor begun to close
+ * @param ended completes when the store fails or begins to close
  */
-record StoreWork(StoredRecords records, Consumer<LogChange> hand, BooleanSupplier isCommitting, Scheduler scheduler) {
-
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+record StoreWork(StoredRecords records, Consumer<LogChange> hand, CompletableFuture<?> ended, Scheduler scheduler) {
 
     void change(StoredRecords.EngineUser user) throws IOException, InterruptedException {
         requireCommitting();
@@ -33,13 +29,14 @@ record StoreWork(StoredRecords records, Consumer<LogChange> hand, BooleanSupplie
         requireCommitting();
         CompletableFuture<Boolean> durable = new CompletableFuture<>();
         hand.accept(new LogChange.Awaited(durable));
-        while (!scheduler.awaitDone(durable, POLL_NANOS)) {
+        var unused = scheduler.awaitDone(CompletableFuture.anyOf(durable, ended), Long.MAX_VALUE);
+        if (!durable.isDone()) {
             requireCommitting();
         }
     }
 
     private void requireCommitting() throws IOException {
-        if (!isCommitting.getAsBoolean()) {
+        if (ended.isDone()) {
             throw new IOException("the store is closed or has failed");
         }
     }

@@ -21,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -212,10 +211,7 @@ class LogWatchTests {
         when(damaged.last()).thenAnswer(_ -> last.get());
         Waiters waiters = new Waiters();
         when(damaged.availability()).thenReturn(new Availability(waiters));
-        when(damaged.await(anyLong(), anyLong())).thenAnswer(_ -> {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-            return false;
-        });
+        when(damaged.waiters()).thenReturn(waiters);
         when(damaged.read(any(), anyInt(), anyLong(), any())).thenAnswer(call -> {
             LogPosition from = call.getArgument(0);
             if (from.instance() <= 5) {
@@ -227,8 +223,10 @@ class LogWatchTests {
         });
         try (LogWatch over = new LogWatch(damaged); LogWatch.Follower follower = over.follow(Interest.of(MINE, null))) {
             last.set(5);
+            waiters.wake();
             assertThat(follower.await(LogPosition.atStartOf(5), LONG)).isEqualTo(LogPosition.atStartOf(5));
             last.set(10);
+            waiters.wake();
             assertThat(follower.await(LogPosition.atStartOf(6), LONG)).isEqualTo(LogPosition.atStartOf(10));
         }
     }

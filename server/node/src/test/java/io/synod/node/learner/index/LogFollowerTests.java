@@ -1,0 +1,51 @@
+package io.synod.node.learner.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.clearInvocations;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Deliveries;
+import io.synod.protocol.LogId;
+import io.synod.runtime.thread.ScheduledThread;
+import io.synod.runtime.thread.Scheduler;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mockito.ArgumentCaptor;
+
+class LogFollowerTests {
+
+    private static final Duration REST = Duration.ofMillis(20);
+
+    private LogFollower.Step result = LogFollower.Step.CURRENT;
+
+    @Test
+    void anIdleFollowerTakesNoStepUntilTheLogChanges(@TempDir Path directory) {
+        DeliveredLog log = new DeliveredLog(8, 1 << 20);
+        Scheduler scheduler = mock(Scheduler.class);
+        ScheduledThread task = mock(ScheduledThread.class);
+        ArgumentCaptor<LongSupplier> step = ArgumentCaptor.forClass(LongSupplier.class);
+        when(scheduler.newTask(any(), step.capture())).thenReturn(task);
+        var kind = new LogFollower.Kind<String>("table", REST, REST, _ -> "", _ -> result);
+        var follower = new LogFollower<>(kind, log, directory.resolve("t"), _ -> mock(IndexEngine.class), scheduler);
+
+        for (Runnable change : List.<Runnable>of(() -> log.nameLog(new LogId(7)), log::forgetCachedStreams,
+                follower::rebuild, () -> log.append(Deliveries.of(1)))) {
+            assertThat(step.getValue().getAsLong()).isEqualTo(Long.MAX_VALUE);
+            clearInvocations(task);
+            change.run();
+            verify(task).unpark();
+        }
+
+        assertThat(step.getValue().getAsLong()).as("while instances come").isEqualTo(REST.toNanos());
+        result = LogFollower.Step.HINDERED;
+        assertThat(step.getValue().getAsLong()).as("after a read has failed").isEqualTo(REST.toNanos());
+    }
+}
