@@ -190,10 +190,10 @@ final class LearnerOutputs implements OutputSink {
 
     private void onMembership(@Nullable String whyNoMember) {
         delivered.availability().noMember(whyNoMember);
-        calls.readIndexes().refuse(whyNoMember);
         if (whyNoMember == null) {
             log.info("Is a member now");
         } else {
+            calls.readIndexes().refuse(whyNoMember);
             log.warn("Readers are sent elsewhere: {}", whyNoMember);
         }
     }

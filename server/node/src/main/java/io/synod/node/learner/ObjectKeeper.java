@@ -1,5 +1,6 @@
 package io.synod.node.learner;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
@@ -31,6 +32,7 @@ final class ObjectKeeper {
 
     private static final Logger logger = Logger.of(ObjectKeeper.class);
 
+    @GuardedBy("this")
     private final ObjectKeeping keeping;
     private final DeliveredLog log;
     private final LearnerStore store;

@@ -1,5 +1,6 @@
 package io.synod.node.learner.call;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.answer.ConsumerFailure;
 import io.synod.answer.ConsumerOwnership;
 import io.synod.answer.ConsumerStatus;
@@ -48,7 +49,9 @@ public final class FailureMessages {
 
     private final DeliveredLog log;
     private final Peers peers;
+    @GuardedBy("this")
     private final Map<String, FailureMessage> held = new LinkedHashMap<>();
+    @GuardedBy("this")
     private long erasure;
 
     public FailureMessages(DeliveredLog log, Peers peers) {
@@ -120,18 +123,23 @@ public final class FailureMessages {
 
     private synchronized void keep(List<FailureMessage> messages) {
         dropErased();
-        messages.stream().filter(one -> one.instance() >= erasure).forEach(one -> held.merge(one.failure(), one,
-                (former, next) -> next.instance() >= former.instance() ? next : former));
+        for (FailureMessage one : messages) {
+            if (one.instance() >= erasure) {
+                held.merge(one.failure(), one, (former, next) -> next.instance() >= former.instance() ? next : former);
+            }
+        }
         if (held.size() > HELD_MAX) {
             held.values().stream().sorted(Comparator.comparingLong(FailureMessage::instance))
                     .limit(held.size() - HELD_MAX).map(FailureMessage::failure).toList().forEach(held::remove);
         }
     }
 
+    @GuardedBy("this")
     private void dropErased() {
-        if (erasure != log.erasures().newest()) {
-            erasure = log.erasures().newest();
-            held.values().removeIf(one -> one.instance() < erasure);
+        long newest = log.erasures().newest();
+        if (erasure != newest) {
+            erasure = newest;
+            held.values().removeIf(one -> one.instance() < newest);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.synod.node.learner.call;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.answer.ConsumerStatus;
 import io.synod.answer.LogSummary;
 import io.synod.cluster.RetentionLimits;
@@ -51,6 +52,7 @@ public final class LogSummaries {
     private final @Nullable KeptRetention onDisk;
     private volatile @Nullable Recent recent;
     private volatile long dueNanos = System.nanoTime();
+    @GuardedBy("this")
     private @Nullable ScheduledThread counting;
 
     /** @param onDisk null for a learner in memory */

@@ -1,5 +1,6 @@
 package io.synod.node.learner.call;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.learner.session.ConsumerState;
 import io.synod.node.policy.ownership.AssuredLeases;
 import io.synod.node.policy.ownership.LeaseReceipt;
@@ -35,6 +36,7 @@ public final class QuietRenewals {
     private final Consumers consumers;
     private final Supplier<Memberships> memberships;
     private final Scheduler scheduler;
+    @GuardedBy("this")
     private final AssuredLeases assured = new AssuredLeases();
 
     /** @param id this learner's */
@@ -53,11 +55,11 @@ public final class QuietRenewals {
     public List<LeaseReceipt> take(List<Long> calls) throws InterruptedException {
         consumers.onRenewed(calls);
         LeaseReceipt.Learners among = learners();
-        synchronized (this) {
-            long nowNanos = scheduler.nanoTime();
-            return calls.stream().map(call -> new LeaseReceipt(id, among, assured.assuredNanos(call, among, nowNanos)))
-                    .toList();
-        }
+        return calls.stream().map(call -> receipt(call, among)).toList();
+    }
+
+    private synchronized LeaseReceipt receipt(long call, LeaseReceipt.Learners among) {
+        return new LeaseReceipt(id, among, assured.assuredNanos(call, among, scheduler.nanoTime()));
     }
 
     /** Returns false if the renewal must be written to the log. */

@@ -1,5 +1,6 @@
 package io.synod.node.learner.call;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.answer.ProblemType;
 import io.synod.learner.Learner;
 import io.synod.learner.output.ReadIndex;
@@ -52,15 +53,15 @@ public final class ReadIndexes {
     private final Loop loop;
     private final DeliveredLog delivered;
     private final Scheduler scheduler;
-    /** The waiters, oldest first. The monitor of this field guards it, their questions, and the next field. */
+    /** The waiters, oldest first. The lock guards their questions too. */
+    @GuardedBy("this")
     private final SequencedSet<Waiter> waiting = new LinkedHashSet<>();
+    @GuardedBy("this")
     private boolean isLoopCalled;
     private final LongAdder unanswered = new LongAdder();
     private volatile LongConsumer latencyListener = nanos -> {};
     /** The reason why read indexes have ended for good; null while more may follow. */
     private volatile @Nullable String over;
-    /** The reason why read indexes are refused for now; null while they are given. */
-    private volatile @Nullable String refused;
 
     public ReadIndexes(Learner learner, Loop loop, DeliveredLog delivered, Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -142,12 +143,12 @@ public final class ReadIndexes {
             if (failure == null) {
                 latencyListener.accept(scheduler.nanoTime() - begunNanos);
             } else {
-                synchronized (waiting) {
+                synchronized (this) {
                     waiting.remove(waiter);
                 }
             }
         });
-        synchronized (waiting) {
+        synchronized (this) {
             waiting.add(waiter);
             if (isLoopCalled) {
                 return waiter.answer;
@@ -155,7 +156,8 @@ public final class ReadIndexes {
             isLoopCalled = true;
         }
         var unusedCall = loop.call((now, effects) -> assignQuestion()).whenComplete((question, failure) -> {
-            String why = over != null ? over : refused;
+            String why =
+                    over != null || delivered.availability().isMember() ? over : delivered.availability().stopped();
             if (why != null) {
                 fail(why, any -> true);
             } else if (failure != null) {
@@ -168,7 +170,7 @@ public final class ReadIndexes {
     /** Gives the new waiters a question that is sent after this call. The loop's thread calls it. */
     private long assignQuestion() {
         long question = learner.askReadIndex();
-        synchronized (waiting) {
+        synchronized (this) {
             isLoopCalled = false;
             for (Waiter waiter : waiting.reversed()) {
                 if (waiter.question <= question) {
@@ -187,7 +189,7 @@ public final class ReadIndexes {
         Invariant.check(last == 0 || readIndex.instance() <= last, "M12",
                 "reads of instance %d are served, but only %d is readable", readIndex.instance(), last);
         List<Waiter> served = new ArrayList<>();
-        synchronized (waiting) {
+        synchronized (this) {
             while (!waiting.isEmpty() && !waiting.getFirst().cameAfter(readIndex.question())) {
                 served.add(waiting.removeFirst());
             }
@@ -203,21 +205,14 @@ public final class ReadIndexes {
         fail(reason, any -> true);
     }
 
-    /**
-     * Refuses read indexes for now, or gives them again.
-     *
-     * @param reason why read indexes are refused; null to give them again
-     */
-    public void refuse(@Nullable String reason) {
-        refused = reason;
-        if (reason != null) {
-            fail(reason, any -> true);
-        }
+    /** Refuses the waiting requests, because the learner is no member. */
+    public void refuse(String reason) {
+        fail(reason, any -> true);
     }
 
     private void fail(String reason, Predicate<Waiter> which) {
         List<Waiter> failed;
-        synchronized (waiting) {
+        synchronized (this) {
             isLoopCalled = false;
             failed = waiting.stream().filter(which).toList();
         }

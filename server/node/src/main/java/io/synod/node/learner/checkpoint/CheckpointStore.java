@@ -1,5 +1,6 @@
 package io.synod.node.learner.checkpoint;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
@@ -342,7 +343,8 @@ public final class CheckpointStore {
         return new Checkpoint(name, state.instance(), state.logId(), time, bytes);
     }
 
-    private synchronized void place(Path file, Entry<Checkpoint> stored) throws IOException {
+    @GuardedBy("this")
+    private void place(Path file, Entry<Checkpoint> stored) throws IOException {
         // Newer checkpoints may have been stored while this one was written.
         requireKept(stored.name(), stored.instance());
         StoreFiles.move(file, file(stored.name(), stored.instance()));
@@ -369,6 +371,7 @@ public final class CheckpointStore {
     }
 
     /** A deletion or an upload may have come while the copy was on its way. */
+    @GuardedBy("this")
     private void noteCopy(Checkpoint copy, long originalMillis) throws IOException {
         Checkpoint present = at(copy.name(), copy.instance());
         if (isDeleted(copy.name(), copy.instance(), originalMillis) || (present != null && !notes.isCopy(present))) {

@@ -1,5 +1,6 @@
 package io.synod.node.learner.index;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
@@ -24,13 +25,19 @@ final class NameWindow {
     private final DeliveredLog log;
 
     /** All streams from {@link #start} on and before {@link #end} that have a value up to {@link #searched}. */
+    @GuardedBy("this")
     private final NavigableMap<Bytes, StreamEnd> names = new TreeMap<>(NameRange.ORDER);
 
+    @GuardedBy("this")
     private Bytes start = Bytes.EMPTY;
     /** Null if the window reaches beyond the last name. */
+    @GuardedBy("this")
     private @Nullable Bytes end;
+    @GuardedBy("this")
     private long searched;
+    @GuardedBy("this")
     private LogId searchedLog = LogId.UNKNOWN;
+    @GuardedBy("this")
     private long searches;
 
     NameWindow(DeliveredLog log) {
@@ -59,6 +66,7 @@ final class NameWindow {
                 : new StreamList(found, names.lastKey(), searched);
     }
 
+    @GuardedBy("this")
     private boolean holdsTheRestOf(NameRange range) {
         return end == null || !range.reaches(end);
     }
@@ -68,6 +76,7 @@ final class NameWindow {
         return searches;
     }
 
+    @GuardedBy("this")
     private List<StreamEnd> find(NameRange range, int limit) {
         long firstInstance = log.first();
         List<StreamEnd> found = new ArrayList<>();
@@ -82,6 +91,7 @@ final class NameWindow {
         return found;
     }
 
+    @GuardedBy("this")
     private void searchNewInstances() {
         for (long last = log.last(); searched < last;) {
             try {
@@ -97,6 +107,7 @@ final class NameWindow {
         }
     }
 
+    @GuardedBy("this")
     private void add(StreamEnd stream) {
         if (NameRange.ORDER.compare(stream.name(), start) < 0 || !isBeforeEnd(stream.name())
                 || !NameRange.isName(stream.name())) {
@@ -112,6 +123,7 @@ final class NameWindow {
         }
     }
 
+    @GuardedBy("this")
     private boolean isBeforeEnd(Bytes name) {
         return end == null || NameRange.ORDER.compare(name, end) < 0;
     }

@@ -1,5 +1,6 @@
 package io.synod.node.learner.index;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
@@ -33,15 +34,20 @@ final class RecentStreams {
     private final DeliveredLog log;
 
     /** The number of the newest entry of each bucket. Entries are numbered from 1. */
+    @GuardedBy("this")
     private final long[] heads;
     private final long[] instances;
+    @GuardedBy("this")
     private final int[] hashes;
 
     /** How far before each entry the next entry of its chain lies. */
+    @GuardedBy("this")
     private final int[] distances;
+    @GuardedBy("this")
     private long newest;
 
     /** The ring has all entries of the instances from this one on and before {@link #end}. */
+    @GuardedBy("this")
     private long first;
     private volatile long end;
 
@@ -73,6 +79,7 @@ final class RecentStreams {
         end = instance + 1;
     }
 
+    @GuardedBy("this")
     private void addEntry(long instance, int hash) {
         int slot = slotOf(++newest);
         int bucket = hash & (heads.length - 1);
@@ -83,6 +90,7 @@ final class RecentStreams {
         heads[bucket] = newest;
     }
 
+    @GuardedBy("this")
     private void forgetBefore(long instance) {
         first = Math.max(first, instance);
     }
@@ -121,6 +129,7 @@ final class RecentStreams {
     }
 
     /** Adds the instances of a hash from one on, and returns the instance from which none is missing. */
+    @GuardedBy("this")
     private long gather(int hash, long from, Set<Long> found) {
         long overwritten = Math.max(0, newest - instances.length);
         long entry = heads[hash & (heads.length - 1)];

@@ -1,5 +1,6 @@
 package io.synod.node.learner.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.LogPosition;
@@ -50,17 +51,20 @@ public final class LogWatch implements AutoCloseable {
     private final ThreadFactory threads;
     private final AtomicLong serials = new AtomicLong();
     /**
-     * Guards the three collections of followers, and the writes to {@link #scanned}. It is a monitor, because in the
+     * Also guards the writes to {@link #scanned} and to {@link #thread}. It is a monitor, because in the
      * queue of a lock a virtual thread without a carrier would hold up all threads behind it.
      */
     private final Object lock = new Object();
     /** The idle followers that a certain instance wakes, ordered by that instance. */
+    @GuardedBy("lock")
     private final TreeSet<Follower> waiting =
             new TreeSet<>(Comparator.comparingLong(Follower::alarm).thenComparingLong(follower -> follower.serial));
     /** The idle followers that have a filter and want progress. The one that is furthest behind is the first. */
+    @GuardedBy("lock")
     private final TreeSet<Follower> untold = new TreeSet<>(Comparator
             .<Follower>comparingLong(follower -> follower.wanted).thenComparingLong(follower -> follower.serial));
     /** All followers that have a filter, whether they are idle or not. */
+    @GuardedBy("lock")
     private final FollowerIndex<Follower> filtered = new FollowerIndex<>();
     /** The thread starts with the first follower, because many embedded nodes never have one. */
     private volatile @Nullable Thread thread;
@@ -227,10 +231,13 @@ public final class LogWatch implements AutoCloseable {
 
     /** Registers a new follower. */
     public Follower follow(Interest interest) {
-        startThread();
         Follower follower = new Follower(interest);
-        if (interest.isFiltered()) {
-            synchronized (lock) {
+        synchronized (lock) {
+            if (thread == null) {
+                thread = threads.newThread(this::run);
+                thread.start();
+            }
+            if (interest.isFiltered()) {
                 rouseIfUnused();
                 if (filtered.isEmpty()) {
                     scanned = LogPosition.atStartOf(log.last() + 1);
@@ -241,18 +248,11 @@ public final class LogWatch implements AutoCloseable {
         return follower;
     }
 
-    /** Without followers the thread does not wait for the log. The caller holds the lock, and then adds a follower. */
+    /** Without followers the thread does not wait for the log. The caller then adds a follower. */
+    @GuardedBy("lock")
     private void rouseIfUnused() {
         if (isUnused()) {
             LockSupport.unpark(thread);
-        }
-    }
-
-    private synchronized void startThread() {
-        if (thread == null) {
-            Thread watcher = threads.newThread(this::run);
-            thread = watcher;
-            watcher.start();
         }
     }
 
@@ -330,6 +330,7 @@ public final class LogWatch implements AutoCloseable {
     }
 
     /** Wakes the followers whose values come next, and returns the position after those values. */
+    @GuardedBy("lock")
     private LogPosition scan(LogPosition from, long last) {
         long next;
         try {
@@ -354,6 +355,7 @@ public final class LogWatch implements AutoCloseable {
     }
 
     /** Wakes the follower that is furthest behind the scan, if that is due. Returns the time until the next round. */
+    @GuardedBy("lock")
     private long tellProgress() {
         long now = System.nanoTime();
         if (progressDueNanos - now > 0) {

@@ -1,5 +1,6 @@
 package io.synod.node.learner.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
@@ -61,6 +62,7 @@ final class StreamCache {
     private final int streamBytesMax;
 
     /** Readers hold the contents only within the monitor, so that a full heap can take them from a busy learner too. */
+    @GuardedBy("this")
     private SoftReference<@Nullable Contents> contents = new SoftReference<>(null);
 
     StreamCache(DeliveredLog log, long bytesMax) {
@@ -96,6 +98,7 @@ final class StreamCache {
         return next;
     }
 
+    @GuardedBy("this")
     private Contents contents() {
         Contents held = contents.get();
         if (held == null) {
@@ -127,6 +130,7 @@ final class StreamCache {
         }
     }
 
+    @GuardedBy("this")
     private void add(Bytes stream, long first, long from, long end, RecordedValues added) {
         Contents held = contents();
         Entry entry = held.entries.get(stream);

@@ -1,5 +1,6 @@
 package io.synod.node.learner.log;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ValueRun;
 import io.synod.learner.session.StreamTable;
@@ -29,7 +30,9 @@ public final class StreamOrigins {
     private static final int FILTER_WORDS = 1 << 21;
 
     private final OriginTable table;
+    @GuardedBy("this")
     private long through;
+    @GuardedBy("this")
     private @Nullable Gap gap;
     private volatile Runnable onGap = () -> {};
     private volatile LongConsumer onAsked = instance -> {};
@@ -60,7 +63,7 @@ public final class StreamOrigins {
                         : table.mayBeginBefore(StreamTable.hashOf(pattern.name()), before));
     }
 
-    private boolean covers(Gap part) {
+    private synchronized boolean covers(Gap part) {
         return part.last <= through && (gap == null || gap.last < part.first || gap.first > part.last);
     }
 

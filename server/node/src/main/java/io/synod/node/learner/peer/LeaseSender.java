@@ -1,5 +1,6 @@
 package io.synod.node.learner.peer;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.logging.Logger;
 import io.synod.node.policy.ownership.LeaseReceipt;
 import io.synod.runtime.thread.ScheduledThread;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -31,9 +33,12 @@ public final class LeaseSender {
     private final PeerCalls peers;
     private final LeaseCall call;
     /** Has an entry for each peer whose thread runs. */
+    @GuardedBy("this")
     private final Map<URI, List<Renewal>> waiting = new HashMap<>();
-    private final Map<URI, Long> failedNanos = new HashMap<>();
+    private final Map<URI, Long> failedNanos = new ConcurrentHashMap<>();
+    @GuardedBy("this")
     private final List<ScheduledThread> threads = new ArrayList<>();
+    @GuardedBy("this")
     private boolean isStopped;
 
     public LeaseSender(PeerCalls peers, LeaseCall call) {
@@ -46,7 +51,13 @@ public final class LeaseSender {
         List<URI> members = isStopped ? List.of() : peers.addresses().get().members();
         failedNanos.keySet().retainAll(members);
         threads.removeIf(thread -> !thread.isAlive());
-        return members.stream().filter(peer -> !isResting(peer)).map(peer -> enqueue(peer, claim)).toList();
+        List<CompletableFuture<Optional<LeaseReceipt>>> receipts = new ArrayList<>();
+        for (URI peer : members) {
+            if (!isResting(peer)) {
+                receipts.add(enqueue(peer, claim));
+            }
+        }
+        return receipts;
     }
 
     private boolean isResting(URI peer) {
@@ -54,6 +65,7 @@ public final class LeaseSender {
         return failed != null && peers.scheduler().nanoTime() - failed < REST_NANOS;
     }
 
+    @GuardedBy("this")
     private CompletableFuture<Optional<LeaseReceipt>> enqueue(URI peer, long claim) {
         Renewal renewal = new Renewal(claim, new CompletableFuture<>());
         if (!waiting.containsKey(peer)) {
@@ -69,7 +81,9 @@ public final class LeaseSender {
                 Iterator<LeaseReceipt> receipts =
                         call.make(peer, batch.stream().map(Renewal::claim).toList()).iterator();
                 batch.forEach(renewal -> renewal.receipt.complete(Optional.of(receipts.next())));
-                onAnswered(peer);
+                if (failedNanos.remove(peer) != null) {
+                    logger.info("{} takes the renewals of consumers again", peer);
+                }
             } catch (IOException | RuntimeException e) {
                 giveUp(batch);
                 onFailed(peer, e);
@@ -90,12 +104,6 @@ public final class LeaseSender {
 
     private static void giveUp(List<Renewal> renewals) {
         renewals.forEach(renewal -> renewal.receipt.complete(Optional.empty()));
-    }
-
-    private synchronized void onAnswered(URI peer) {
-        if (failedNanos.remove(peer) != null) {
-            logger.info("{} takes the renewals of consumers again", peer);
-        }
     }
 
     private synchronized void onFailed(URI peer, Exception failure) {
