@@ -21,6 +21,7 @@ import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreReports;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
@@ -112,6 +113,7 @@ class BackupsTests {
         append(1, 10);
         reports.durable().await();
         CheckpointStore checkpoints = new CheckpointStore(directory.resolve(CheckpointStore.DIRECTORY), 2, () -> LOG,
+                () -> Long.MAX_VALUE, () -> Levels.OLDEST,
                 () -> Long.MAX_VALUE, () -> 1_000, null);
         checkpoints.put("", new LearnerSnapshot(1, LOG, Bytes.wrap(new byte[10])),
                 new ByteArrayInputStream(new byte[100]));

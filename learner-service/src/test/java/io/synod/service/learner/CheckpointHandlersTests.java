@@ -25,6 +25,7 @@ import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.MemoryLearnerStore;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;
@@ -58,7 +59,8 @@ class CheckpointHandlersTests {
 
     @BeforeEach
     void deliver() {
-        checkpoints = new CheckpointStore(directory, 2, () -> LOG, () -> room, () -> 1_000, null);
+        checkpoints = new CheckpointStore(directory, 2, () -> LOG, () -> Long.MAX_VALUE, () -> Levels.OLDEST,
+                () -> room, () -> 1_000, null);
         MemoryLearnerStore store = new MemoryLearnerStore(StorageId.UNKNOWN);
         DeliveredLog log = new DeliveredLog(100, 1_000_000, store);
         log.nameLog(LOG);

@@ -26,7 +26,8 @@ class FailedNodeTests {
             });
 
             await().untilAsserted(
-                    () -> assertThat(log.availability().stopped()).isEqualTo("the learner has failed: the log continues another"));
+                    () -> assertThat(log.availability().stopped())
+                            .isEqualTo("the learner has failed: the log continues another"));
         }
     }
 }

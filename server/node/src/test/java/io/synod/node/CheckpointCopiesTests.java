@@ -120,7 +120,8 @@ class CheckpointCopiesTests {
                 Path folder = directory.resolve(node + "/learner/checkpoints");
                 until(() -> CheckpointFiles.in(folder).size() == objects);
                 assertThat(CheckpointFiles.in(folder)).allSatisfy(file -> assertThat(file).hasSize(bytes.length + 56L));
-                assertThat(cluster.node(node).learner().calls().states().newest()).as("the state for clients").isNotEmpty();
+                assertThat(cluster.node(node).learner().calls().states().newest()).as("the state for clients")
+                        .isNotEmpty();
             }
         }
     }

@@ -39,7 +39,8 @@ class DifferingLogsTests {
             cluster.start("replica-1");
 
             until(() -> cluster.node("replica-1").learner().log().availability().isSuspect());
-            assertThat(cluster.node("replica-1").learner().log().availability().stopped()).contains("a majority of learners agrees");
+            assertThat(cluster.node("replica-1").learner().log().availability().stopped())
+                    .contains("a majority of learners agrees");
             cluster.submit(1);
             assertThat(cluster.read("replica-0")).hasSize(13).isEqualTo(cluster.read("replica-2"));
         }

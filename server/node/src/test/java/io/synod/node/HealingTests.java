@@ -216,8 +216,9 @@ class HealingTests {
             until(() -> !learner.log().cluster().givenUp().isEmpty());
 
             assertThat(StreamPages.listing(learner, ListRequest.of("", null, 9), Rights.ALL).streams()).hasSize(2);
-            ValuePage page = new ValuePages(learner.log(), new LogWatch(learner.log()), learner.calls().readIndexes()::await)
-                    .page(Map.of("stream", new String[] {"s2"}), ReaderBudget.ofService().open("test"));
+            ValuePage page =
+                    new ValuePages(learner.log(), new LogWatch(learner.log()), learner.calls().readIndexes()::await)
+                            .page(Map.of("stream", new String[] {"s2"}), ReaderBudget.ofService().open("test"));
             assertThat(page.values()).hasSize(1);
             assertThat(page.complete()).isFalse();
         }

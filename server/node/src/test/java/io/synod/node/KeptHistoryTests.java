@@ -183,7 +183,8 @@ class KeptHistoryTests {
         try (InProcessCluster cluster = cluster(3)) {
             leaveThirdBehind(cluster, VALUES_OF_A_SNAPSHOT);
             cluster.stop(SECOND);
-            cluster.node(FIRST).learner().calls().retention().set(RetentionLimits.parse("test", "instances=1000"), true);
+            cluster.node(FIRST).learner().calls().retention().set(RetentionLimits.parse("test", "instances=1000"),
+                    true);
             until(() -> first(cluster, FIRST) > 8_000);
 
             cluster.start(THIRD);
@@ -198,7 +199,8 @@ class KeptHistoryTests {
             cluster.refuse("/peer/holding", 404);
             cluster.submit(VALUES_OF_A_SNAPSHOT);
             trimAll(cluster, FIRST);
-            cluster.node(FIRST).learner().calls().retention().set(RetentionLimits.parse("test", "instances=1000"), true);
+            cluster.node(FIRST).learner().calls().retention().set(RetentionLimits.parse("test", "instances=1000"),
+                    true);
             until(() -> first(cluster, FIRST) > 8_000);
             cluster.stop(SECOND);
             cluster.wipe(SECOND);
@@ -221,7 +223,8 @@ class KeptHistoryTests {
             cluster.submit(1_000);
             awaitPresent(cluster, THIRD);
             long last = awaitPresent(cluster, SECOND);
-            assertThatThrownBy(() -> cluster.node(SECOND).learner().calls().trims().trim(Long.toString(last), null, _ -> {}))
+            assertThatThrownBy(
+                    () -> cluster.node(SECOND).learner().calls().trims().trim(Long.toString(last), null, _ -> {}))
                     .hasMessageContaining("learner 0 holds only up to");
             assertThatThrownBy(() -> remove(cluster, FIRST, false)).hasMessageContainingAll("last copy", "in memory");
 

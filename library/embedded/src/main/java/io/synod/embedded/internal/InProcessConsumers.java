@@ -30,7 +30,8 @@ final class InProcessConsumers {
         return switch (action) {
             case ConsumerAction.Read() -> calls.read(name);
             case ConsumerAction.Claim claim -> calls.claim(name, claim.owner(), claim.leaseMillis());
-            case ConsumerAction.Renew renew -> calls.renew(name, renew.epoch(), renew.fault(), learner.calls().leaseSender()::tell);
+            case ConsumerAction.Renew renew ->
+                    calls.renew(name, renew.epoch(), renew.fault(), learner.calls().leaseSender()::tell);
             case ConsumerAction.Release release ->
                     calls.run(name, OwnerCalls.release(release.owner(), 0, release.fault()));
             case ConsumerAction.Park park -> calls.run(name, OwnerCalls.park(park.epoch(), park.fault()));

@@ -67,7 +67,8 @@ final class ConsumerApi {
             });
 
     private static final Call CLAIM = change("claim", "Become the owner of a consumer", "'owner':'shop-1/7f3a'",
-            call -> call.learner().calls().consumerCalls().claim(call.admittedConsumer(), call.owner(), call.leaseMillis()))
+            call -> call.learner().calls().consumerCalls().claim(call.admittedConsumer(), call.owner(),
+                    call.leaseMillis()))
             .describedAs("Raises the epoch, which the owner's moves and reads then carry. The lease counts from when"
                     + " the request was sent. The present owner gets its epoch again. A refused claim writes nothing,"
                     + " so a standby repeats it, about four times a second.")

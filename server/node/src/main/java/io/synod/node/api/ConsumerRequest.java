@@ -50,7 +50,8 @@ record ConsumerRequest(Request request, LearnerPart learner) {
     /** Renews a lease, and keeps the message of its fault. */
     ConsumerOwnership renew() throws IOException, InterruptedException {
         return keepMessage(faultOfMessage(),
-                learner.calls().consumerCalls().renew(consumer(), epoch(), faultIfAny(), learner.calls().leaseSender()::tell));
+                learner.calls().consumerCalls().renew(consumer(), epoch(), faultIfAny(),
+                        learner.calls().leaseSender()::tell));
     }
 
     private @Nullable ConsumerFault faultOfMessage() throws IOException, InterruptedException {

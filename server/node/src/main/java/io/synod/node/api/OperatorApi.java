@@ -68,7 +68,8 @@ public final class OperatorApi {
                     "too few acceptors answered; those that got the request trim when the learners hold instance 42",
                     NO_QUORUM)
             .handledBy(served -> request -> request.json(
-                    served.learner().calls().trims().trim(request.text("instance"), request.find("exclude"), request::audit)));
+                    served.learner().calls().trims().trim(request.text("instance"), request.find("exclude"),
+                            request::audit)));
 
     public static final Call MEMBERS = new Call("GET", "/actuator/members", "listMembers", "List the members")
             .at(PROPOSER)

@@ -86,7 +86,8 @@ final class PeerApi {
                     .handledBy(served -> request -> server(served).origins(request.number("first"),
                             request.number("last"), request.exchange())),
             call("GET", "/peer/failures", "transferFailures", "The messages of consumers' failures").sealed()
-                    .handledBy(served -> request -> server(served).failures(served.learner().calls().failureMessages().held(),
+                    .handledBy(served -> request -> server(served).failures(
+                            served.learner().calls().failureMessages().held(),
                             request.exchange())),
             call("GET", LeaseCall.PATH, "renewLeases", "Begin the leases of consumers anew").sealed()
                     .parameter(text(QUERY, "claims", "The random numbers of the claims").required())

@@ -13,29 +13,10 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSources;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.protocol.Levels;
-import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
 
 /** A learner's delivered log, with the checkpoints and the index that lie beside its store. */
 record OpenedLog(LearnerStorage storage, DeliveredLog log, Checkpoints checkpoints, StreamIndex index) {
-
-    private record CheckpointedLog(DeliveredLog log, LearnerHost host) implements CheckpointStore.Log {
-
-        @Override
-        public LogId id() {
-            return log.logId();
-        }
-
-        @Override
-        public long last() {
-            return log.last();
-        }
-
-        @Override
-        public int level() {
-            return host.newest().level();
-        }
-    }
 
     static OpenedLog open(LearnerHost host, Learner role, LearnerStorage storage, LogSources sources) {
         LearnerServiceSettings settings = storage.configuration();
@@ -59,7 +40,7 @@ record OpenedLog(LearnerStorage storage, DeliveredLog log, Checkpoints checkpoin
         });
         CheckpointStore checkpoints = !settings.isDurable() ? null
                 : new CheckpointStore(settings.directory().resolve(CheckpointStore.DIRECTORY),
-                        settings.checkpointsKept(), new CheckpointedLog(log, host),
+                        settings.checkpointsKept(), log::logId, log::last, () -> host.newest().level(),
                         () -> storage.store().freeBytes() - settings.freeBytesMin(),
                         platform.scheduler()::currentTimeMillis, former);
         return new OpenedLog(storage, log, new Checkpoints(checkpoints),

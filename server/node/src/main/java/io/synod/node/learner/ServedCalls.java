@@ -62,8 +62,8 @@ public record ServedCalls(ReadIndexes readIndexes, Relays relays, KeyLookup keys
         FailureMessages messages = new FailureMessages(log, failures);
         return new ServedCalls(reads, relays, opened.openKeys(role, reads), consumers,
                 new ConsumerCalls(consumers, appends, renewals, reads, scheduler), renewals, leaseCall,
-                new LeaseSender(peers, leaseCall), messages,
-                new LogSummaries(consumers, messages, log, store, opened.index(), kept, onDisk),
+                new LeaseSender(leaseCall), messages,
+                new LogSummaries(consumers, messages, store, onDisk),
                 new RetentionCalls(onDisk, loop, log, scheduler, host::hasRetentionInLog, () -> host.isAdded(settings),
                         () -> host.newest().layout().learners() > 1),
                 new Trims(loop, role, scheduler, () -> host.newest().layout().learners(), settings.excludeAfter()),

@@ -107,7 +107,8 @@ public final class ValuePages {
         LogId logId = log.logId();
         return new ValuePage(logId.toString(), reader.values, next.toString(), reader.cursor.first(), last,
                 reader.cursor.isComplete(), hasErased,
-                reader.lastErasure, ReadPosition.confirmation(readIndex, logId), log.availability().stopped(), log.availability().paused());
+                reader.lastErasure, ReadPosition.confirmation(readIndex, logId), log.availability().stopped(),
+                log.availability().paused());
     }
 
     private static void reserve(ReaderBudget.Hold hold) throws InterruptedException {

@@ -83,7 +83,9 @@ final class SnapshotCheck {
 
     private List<HostedLearner> delivering() {
         return members().stream()
-                .filter(member -> member.log().availability().stopped() == null && !member.learner().progress().needsPeer()).toList();
+                .filter(member -> member.log().availability().stopped() == null
+                        && !member.learner().progress().needsPeer())
+                .toList();
     }
 
     /** Returns whether any member delivers the log. Otherwise no copy can follow the log. */

@@ -236,7 +236,8 @@ final class SnapshotTask<T> implements SnapshotWaiting {
 
         @Override
         public @Nullable ObjectHistory historyOf(String object) throws IOException {
-            return valueOf(ask(learner -> Optional.ofNullable(learner.part().calls().states().historyOf(object)))).orElse(null);
+            return valueOf(ask(learner -> Optional.ofNullable(learner.part().calls().states().historyOf(object))))
+                    .orElse(null);
         }
 
         @Override

@@ -133,7 +133,8 @@ public final class Reads implements ClusterListener {
     /** Whether some running learner can deliver the next instance by itself. */
     boolean isAnyLearnerDelivering() {
         return learners.running().stream()
-                .anyMatch(service -> service.log().availability().stopped() == null && !service.learner().progress().needsPeer());
+                .anyMatch(service -> service.log().availability().stopped() == null
+                        && !service.learner().progress().needsPeer());
     }
 
     /** Reads one page, and further pages until the reader has passed an instance. */

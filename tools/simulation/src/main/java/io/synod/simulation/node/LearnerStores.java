@@ -394,7 +394,8 @@ public final class LearnerStores {
     }
 
     private Stream<HostedLearner> runningDisks() {
-        return members().stream().filter(member -> hasDisk(member.learner().id()) && member.log().availability().stopped() == null);
+        return members().stream()
+                .filter(member -> hasDisk(member.learner().id()) && member.log().availability().stopped() == null);
     }
 
     /** The running learners that belong to the cluster and its present log. */

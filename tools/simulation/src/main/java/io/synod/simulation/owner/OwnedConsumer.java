@@ -128,7 +128,8 @@ public final class OwnedConsumer {
         for (int id = 0; id < learners.end(); id++) {
             if (learners.contains(id) && id != from.learner().id()) {
                 CompletableFuture<Optional<LeaseReceipt>> receipt = new CompletableFuture<>();
-                http.call(from.host(), id, SECOND, peer -> peer.part().calls().quietRenewals().take(List.of(call)).getFirst(),
+                http.call(from.host(), id, SECOND,
+                        peer -> peer.part().calls().quietRenewals().take(List.of(call)).getFirst(),
                         answer -> receipt.complete(answer instanceof Answer.Ok<LeaseReceipt> ok
                                 ? Optional.of(ok.value()) : Optional.empty()));
                 receipts.add(receipt);

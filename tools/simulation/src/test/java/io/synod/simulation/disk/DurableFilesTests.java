@@ -9,6 +9,7 @@ import io.synod.file.StoreFiles;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.checkpoint.CheckpointDeletion;
 import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.simulation.RemovedCall;
@@ -156,6 +157,7 @@ class DurableFilesTests {
 
     private static CheckpointStore checkpoints(Path volume) {
         return new CheckpointStore(volume.resolve(CheckpointStore.DIRECTORY), 1, () -> LOG, () -> Long.MAX_VALUE,
+                () -> Levels.OLDEST, () -> Long.MAX_VALUE,
                 () -> 1, null);
     }
 

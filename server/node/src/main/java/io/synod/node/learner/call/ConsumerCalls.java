@@ -23,7 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the steps that a {@link ConsumerCall} decides, on the caller's thread. Thread-safe. */
-public final class ConsumerCalls {
+public record ConsumerCalls(Consumers consumers, OwnAppends appends, QuietRenewals quiet, ReadIndexes readIndexes,
+        Scheduler scheduler) {
 
     /** An owner must have time left to renew its lease at another learner. */
     private static final long CALL_MILLIS = 3_000;
@@ -31,21 +32,6 @@ public final class ConsumerCalls {
     /** A renewal waits for others for this part of its lease. Clients ask a second learner after 200 ms. */
     private static final int HOLD_SHARE = 100;
     private static final long HOLD_MILLIS_MAX = 100;
-
-    private final Consumers consumers;
-    private final OwnAppends appends;
-    private final QuietRenewals quiet;
-    private final ReadIndexes readIndexes;
-    private final Scheduler scheduler;
-
-    public ConsumerCalls(Consumers consumers, OwnAppends appends, QuietRenewals quiet, ReadIndexes readIndexes,
-            Scheduler scheduler) {
-        this.quiet = quiet;
-        this.consumers = consumers;
-        this.appends = appends;
-        this.readIndexes = readIndexes;
-        this.scheduler = scheduler;
-    }
 
     /** Runs {@link OwnerCalls#claim}. */
     public ConsumerOwnership claim(String consumer, String owner, int leaseMillis) throws InterruptedException {
@@ -95,7 +81,7 @@ public final class ConsumerCalls {
             }
             if (waitedNanos >= graceNanos) {
                 for (AtomicAppend.Move move : moves) {
-                    if (wasRefused(move)) {
+                    if (consumers.ask(state -> hasRefused(move, state))) {
                         var unused = run(move.consumer(), OperatorCalls.makeWay(move, waitedNanos));
                     }
                 }
@@ -113,11 +99,6 @@ public final class ConsumerCalls {
         return hasRefused(move, log) ? OperatorCalls.graceNanos(move, state) : Long.MAX_VALUE;
     }
 
-    /** Returns whether the log has refused a move for want of its consumer's epoch. */
-    private boolean wasRefused(AtomicAppend.Move move) throws InterruptedException {
-        return consumers.ask(state -> hasRefused(move, state));
-    }
-
     /** Returns whether the log has a failed append with a move, which shows that a writer has made that move. */
     public boolean wasAttempted(AtomicAppend.Move move) throws InterruptedException {
         return consumers.ask(state -> {
@@ -126,6 +107,7 @@ public final class ConsumerCalls {
         });
     }
 
+    /** Returns whether the log has refused a move for want of its consumer's epoch. */
     private static boolean hasRefused(AtomicAppend.Move move, LogState log) {
         StreamTable streams = log.sessions().streams();
         return streams != null && streams.ownerships().hasRefused(move);

@@ -8,7 +8,6 @@ import io.synod.health.ConsumerHealth;
 import io.synod.learner.state.LogRetention;
 import io.synod.learner.state.LogState;
 import io.synod.logging.Logger;
-import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.storage.KeptRetention;
@@ -24,7 +23,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,10 +43,7 @@ public final class LogSummaries {
 
     private final Consumers consumers;
     private final FailureMessages messages;
-    private final DeliveredLog log;
     private final LearnerStore store;
-    private final StreamIndex index;
-    private final Supplier<Retention> retention;
     private final @Nullable KeptRetention onDisk;
     private volatile @Nullable Recent recent;
     private volatile long dueNanos = System.nanoTime();
@@ -56,15 +51,12 @@ public final class LogSummaries {
     private @Nullable ScheduledThread counting;
 
     /** @param onDisk null for a learner in memory */
-    public LogSummaries(Consumers consumers, FailureMessages messages, DeliveredLog log, LearnerStore store,
-            StreamIndex index, Supplier<Retention> retention, @Nullable KeptRetention onDisk) {
+    public LogSummaries(Consumers consumers, FailureMessages messages, LearnerStore store,
+            @Nullable KeptRetention onDisk) {
         this.messages = messages;
-        this.index = index;
         this.onDisk = onDisk;
         this.consumers = consumers;
-        this.log = log;
         this.store = store;
-        this.retention = retention;
     }
 
     /** Waits up to 100 ms for a new count, and returns the newest; null if none has succeeded yet. */
@@ -89,6 +81,7 @@ public final class LogSummaries {
     }
 
     private void count() {
+        DeliveredLog log = consumers.log();
         long startNanos = System.nanoTime();
         try {
             List<ConsumerStatus> all = consumers.list().shown();
@@ -97,9 +90,9 @@ public final class LogSummaries {
                     .thenComparingDouble(ConsumerStatus::retentionUsed)
                     .thenComparingLong(ConsumerStatus::instancesBehind);
             StorageState disk = store.state();
-            Retention limits = retention.get();
+            Retention limits = consumers.retention().get();
             KeptRetention.View view = onDisk == null ? null : onDisk.view();
-            boolean isIndexed = index.isUsed();
+            boolean isIndexed = consumers.index().isUsed();
             // A new log knows whether it has streams. An older one knows only of its appends.
             boolean hasStreams = consumers.ask(state -> switch (state.retention().streams()) {
                 case SPARED -> true;

@@ -51,10 +51,6 @@ public final class OwnAppends {
         this.scheduler = scheduler;
     }
 
-    private long draw() {
-        return random.nextLong();
-    }
-
     /**
      * Submits an append, and waits until this learner has delivered its turn, or until a time of the scheduler.
      *
@@ -81,8 +77,8 @@ public final class OwnAppends {
             OwnClaim next = new OwnClaim();
             if (present.compareAndSet(last, next)) {
                 try {
-                    var unused = relays.claim(new SessionClaim(new Digest(draw(), draw()), LogId.UNKNOWN, null, 0, 0),
-                            next::onOutput);
+                    Digest secret = new Digest(random.nextLong(), random.nextLong());
+                    var unused = relays.claim(new SessionClaim(secret, LogId.UNKNOWN, null, 0, 0), next::onOutput);
                 } catch (InterruptedException e) {
                     next.isOver = true;
                     throw e;

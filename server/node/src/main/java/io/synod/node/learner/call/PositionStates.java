@@ -12,17 +12,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the log's state at a position from the nearest earlier snapshot or checkpoint and the log after it. */
-public final class PositionStates {
-
-    private final DeliveredLog log;
-    private final LearnerStore store;
-    private final @Nullable CheckpointStore checkpoints;
-
-    public PositionStates(DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints) {
-        this.log = log;
-        this.store = store;
-        this.checkpoints = checkpoints;
-    }
+public record PositionStates(DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints) {
 
     /**
      * Returns the state after an instance that was delivered.

@@ -68,10 +68,7 @@ public final class Trims {
      */
     public TrimResult trim(String instance, @Nullable String exclude, Consumer<String> audit)
             throws InterruptedException {
-        long number = parse(instance);
-        if (number < 1) {
-            throw ProblemException.badRequest("instance is '" + instance + "'; must be a whole number from 1");
-        }
+        long number = CheckpointCalls.instance(instance);
         List<Integer> excluded = excluded(exclude);
         if (exclude != null && excluded.isEmpty()) {
             throw ProblemException.badRequest(
@@ -85,14 +82,6 @@ public final class Trims {
             return answer(request(number, excluded));
         } catch (LoopUnavailableException e) {
             throw ProblemException.unavailable(e);
-        }
-    }
-
-    private static long parse(String instance) {
-        try {
-            return Long.parseLong(instance);
-        } catch (NumberFormatException e) {
-            return 0;
         }
     }
 

@@ -33,8 +33,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,26 +57,6 @@ public final class CheckpointStore {
     /** The name of the checkpoints' directory in a learner's data directory. */
     public static final String DIRECTORY = BackupLayout.CHECKPOINTS;
 
-    /** The learner's log, as far as it concerns checkpoints. Any thread may ask. */
-    public interface Log {
-
-        /** Returns {@link LogId#UNKNOWN} while the learner knows no id. */
-        LogId id();
-
-        /** Returns how far the log reaches, since fetched checkpoints may be ahead of it. */
-        default long last() {
-            return Long.MAX_VALUE;
-        }
-
-        /**
-         * Returns the cluster's protocol level. Once that level has erasures, the values of streams that wait for their
-         * turn are erased in the state of each new checkpoint (rule E3). A checkpoint needs only their places.
-         */
-        default int level() {
-            return Levels.OLDEST;
-        }
-    }
-
     private static final Logger logger = Logger.of(CheckpointStore.class);
 
     private final AtomicLong damagedFiles = new AtomicLong();
@@ -82,7 +64,9 @@ public final class CheckpointStore {
     private final LostCheckpoints lost;
     /** The lists of skipped commands that are listed, and cannot be read. */
     private final Set<Checkpoint> lostLists = ConcurrentHashMap.newKeySet();
-    private final Log log;
+    private final Supplier<LogId> logId;
+    private final LongSupplier delivered;
+    private final IntSupplier level;
     private final CheckpointDrafts drafts;
     private final LongSupplier wallMillis;
     private volatile CheckpointCatalog<Checkpoint> catalog;
@@ -98,16 +82,22 @@ public final class CheckpointStore {
      * Opens a directory, creating it if it is missing, and deletes the files that an earlier process did not finish.
      *
      * @param kept how many checkpoints of each name are kept
+     * @param logId supplies the id of this learner's log; {@link LogId#UNKNOWN} while the learner knows none
+     * @param delivered how far that log reaches, since fetched checkpoints may be ahead of it
+     * @param level the cluster's protocol level. Once it has erasures, the values of streams that wait for their turn
+     *     are erased in the state of each new checkpoint (rule E3). A checkpoint needs only their places
      * @param room how many bytes may still be written to the disk
      * @param wallMillis the time in milliseconds since 1970
      * @param continuation the parts of former logs that this log takes over, within which checkpoints stay valid; null
      *     if there are none
      * @throws StoreUnusableException if the directory cannot be used
      */
-    public CheckpointStore(Path directory, int kept, Log log, LongSupplier room,
-            LongSupplier wallMillis, @Nullable Continuation continuation) {
+    public CheckpointStore(Path directory, int kept, Supplier<LogId> logId, LongSupplier delivered, IntSupplier level,
+            LongSupplier room, LongSupplier wallMillis, @Nullable Continuation continuation) {
         this.directory = directory;
-        this.log = log;
+        this.logId = logId;
+        this.delivered = delivered;
+        this.level = level;
         this.drafts = new CheckpointDrafts(directory, room);
         this.wallMillis = wallMillis;
         List<Entry<Checkpoint>> found = new ArrayList<>();
@@ -158,7 +148,7 @@ public final class CheckpointStore {
      * size of an object, but version 0.5.0 needs it in every checkpoint.
      */
     public boolean needsState(String name) {
-        return log.level() < Levels.BARE_CHECKPOINTS || !ObjectLayout.isCheckpointOfObject(name);
+        return level.getAsInt() < Levels.BARE_CHECKPOINTS || !ObjectLayout.isCheckpointOfObject(name);
     }
 
     /** Returns whether a checkpoint has the log's state, and will keep it. */
@@ -272,7 +262,7 @@ public final class CheckpointStore {
         PushbackInputStream in = new PushbackInputStream(application, ObjectLayout.START_BYTES);
         byte[] start = in.readNBytes(ObjectLayout.START_BYTES);
         in.unread(start);
-        LearnerSnapshot reduced = log.level() >= Levels.BOUND ? reduce(name, state) : null;
+        LearnerSnapshot reduced = level.getAsInt() >= Levels.BOUND ? reduce(name, state) : null;
         LearnerSnapshot kept = reduced == null ? state : reduced;
         long time = isCopy && timeMillis > 0 ? timeMillis
                 : Math.max(wallMillis.getAsLong(), notes.lastDeletionMillis(name) + 1);
@@ -328,7 +318,7 @@ public final class CheckpointStore {
      *     the name's object was deleted later
      */
     public void requireKept(String name, long instance) throws CheckpointRefusedException {
-        String refusal = catalog.refusal(log.id(), name, instance);
+        String refusal = catalog.refusal(logId.get(), name, instance);
         if (refusal != null) {
             throw new CheckpointRefusedException(Reason.OUTDATED, refusal);
         }
@@ -350,7 +340,7 @@ public final class CheckpointStore {
         StoreFiles.move(file, file(stored.name(), stored.instance()));
         drop(other -> other.name().equals(stored.name()) && other.instance() < stored.instance()
                 && notes.isCopy(other));
-        CheckpointCatalog.Added<Checkpoint> added = catalog.add(stored, log.last());
+        CheckpointCatalog.Added<Checkpoint> added = catalog.add(stored, delivered.getAsLong());
         catalog = added.catalog();
         for (Entry<Checkpoint> gone : added.dropped()) {
             Files.deleteIfExists(file(gone.name(), gone.instance()));
@@ -436,11 +426,11 @@ public final class CheckpointStore {
     }
 
     private Stream<Checkpoint> ofLog() {
-        return catalog.all(log.id()).stream().map(Entry::contents);
+        return catalog.all(logId.get()).stream().map(Entry::contents);
     }
 
     private Stream<Checkpoint> of(String name) {
-        return catalog.all(log.id(), name).stream().map(Entry::contents);
+        return catalog.all(logId.get(), name).stream().map(Entry::contents);
     }
 
     /** The checkpoints of all names, the oldest first. */
@@ -460,7 +450,7 @@ public final class CheckpointStore {
 
     /** The newest checkpoint of each name, the oldest first. */
     public List<Checkpoint> newestOfEach() {
-        return catalog.newestOfEach(log.id()).stream().map(Entry::contents).toList();
+        return catalog.newestOfEach(logId.get()).stream().map(Entry::contents).toList();
     }
 
     /**
@@ -470,7 +460,7 @@ public final class CheckpointStore {
      * @param first the first instance of the log in the backup
      */
     public synchronized void linkForBackup(Path target, long first) throws IOException {
-        for (Entry<Checkpoint> linked : catalog.forBackup(log.id(), first)) {
+        for (Entry<Checkpoint> linked : catalog.forBackup(logId.get(), first)) {
             Path file = file(linked.name(), linked.instance());
             StoreFiles.linkOrCopy(file, target.resolve(file.getFileName()));
         }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records of a stream index. Nothing is synced: after a crash the table is at an earlier instance, and goes on from
- * there. One thread writes, and any may read until it is closed.
+ * there. One thread writes, and any may read until the engine is closed.
  *
  * <table>
  * <caption>Records</caption>
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *
  * Entries are grouped in segments, so that retention drops a range of keys.
  */
-final class IndexTable implements AutoCloseable {
+final class IndexTable {
 
     private static final byte[] PROGRESS = {'p'};
     private static final byte SEGMENT = 's';
@@ -97,7 +97,6 @@ final class IndexTable implements AutoCloseable {
     /** Few tables ever have an entry of {@link #DAMAGED}, and a search for none would visit every segment. */
     private volatile boolean hasDamaged;
 
-    /** @param engine is closed with this table, also if the constructor throws */
     IndexTable(IndexEngine engine) throws IOException {
         this.engine = engine;
         try (Cursor cursor = engine.cursor()) {
@@ -107,9 +106,6 @@ final class IndexTable implements AutoCloseable {
             Set<Long> damaged = new HashSet<>();
             var unused = gather(cursor, DAMAGED, 0, Long.MAX_VALUE, damaged);
             hasDamaged = !damaged.isEmpty();
-        } catch (IOException e) {
-            close();
-            throw e;
         }
     }
 
@@ -425,10 +421,5 @@ final class IndexTable implements AutoCloseable {
             ByteBuffer in = ByteBuffer.wrap(cursor.value());
             return new Totals(numberAt(cursor), in.getLong(), in.getLong());
         }
-    }
-
-    @Override
-    public void close() {
-        engine.close();
     }
 }

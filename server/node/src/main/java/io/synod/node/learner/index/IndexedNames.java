@@ -2,7 +2,7 @@ package io.synod.node.learner.index;
 
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.log.PositionGoneException;
+import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one list of streams by merging the segments of an index. The entries of a segment are sorted by name, so the
@@ -54,7 +53,7 @@ final class IndexedNames {
         while (givenUp.contains(damaged)) {
             damaged = table.lastDamagedUpTo(givenUp.around(damaged).first() - 1);
         }
-        if (retained(damaged) != null) {
+        if (LogSearch.retained(log, damaged) != null) {
             throw new IOException("instance " + damaged + " could not be read when it was indexed");
         }
         List<SegmentNames> segments = table.names(range.start(), lastInstance);
@@ -105,7 +104,7 @@ final class IndexedNames {
             }
             if (end.instance() != read) {
                 read = end.instance();
-                Delivered delivered = retained(read);
+                Delivered delivered = LogSearch.retained(log, read);
                 inRead = delivered == null ? null : StreamEnd.allIn(delivered);
             }
             if (inRead != null) {
@@ -119,13 +118,5 @@ final class IndexedNames {
         }
         whole.sort(Comparator.comparing(StreamEnd::name, NameRange.ORDER));
         return whole;
-    }
-
-    private @Nullable Delivered retained(long instance) {
-        try {
-            return instance < log.first() ? null : log.get(instance);
-        } catch (PositionGoneException e) {
-            return null;
-        }
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records of a {@link KeyIndex}. They have nothing of a value's bytes, so erasures need not reach them. One thread
- * writes, and any may read until the table is closed.
+ * writes, and any may read until the engine is closed.
  *
  * <table>
  * <caption>Records</caption>
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@code p}</td><td>what the table covers</td></tr>
  * </table>
  */
-final class KeyTable implements AutoCloseable {
+final class KeyTable {
 
     private static final byte KEY = 'k';
     private static final byte[] PROGRESS = {'p'};
@@ -210,10 +210,5 @@ final class KeyTable implements AutoCloseable {
 
     void flush() throws IOException {
         engine.flush();
-    }
-
-    @Override
-    public void close() {
-        engine.close();
     }
 }

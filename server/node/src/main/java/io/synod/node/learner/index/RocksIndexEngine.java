@@ -61,12 +61,8 @@ final class RocksIndexEngine implements IndexEngine {
             if (iterator.isValid()) {
                 return iterator.key();
             }
-            try {
-                iterator.status();
-                return null;
-            } catch (RocksDBException e) {
-                throw failed(e);
-            }
+            run(iterator::status);
+            return null;
         }
 
         @Override
@@ -120,6 +116,18 @@ final class RocksIndexEngine implements IndexEngine {
         return new RocksIndexEngine(directory);
     }
 
+    private interface Call {
+        void run() throws RocksDBException;
+    }
+
+    private static void run(Call call) throws IOException {
+        try {
+            call.run();
+        } catch (RocksDBException e) {
+            throw failed(e);
+        }
+    }
+
     private static IOException failed(RocksDBException cause) {
         return new IOException(cause.getMessage(), cause);
     }
@@ -140,47 +148,29 @@ final class RocksIndexEngine implements IndexEngine {
 
     @Override
     public void put(byte[] key, byte[] value) throws IOException {
-        try {
-            batch.put(key, value);
-        } catch (RocksDBException e) {
-            throw failed(e);
-        }
+        run(() -> batch.put(key, value));
     }
 
     @Override
     public void commit() throws IOException {
-        try {
-            db.write(writing, batch);
-            batch.clear();
-        } catch (RocksDBException e) {
-            throw failed(e);
-        }
+        run(() -> db.write(writing, batch));
+        batch.clear();
     }
 
     @Override
     public void deleteRange(byte[] from, byte[] end) throws IOException {
-        try {
-            db.deleteRange(writing, from, end);
-        } catch (RocksDBException e) {
-            throw failed(e);
-        }
+        run(() -> db.deleteRange(writing, from, end));
     }
 
     @Override
     public void reclaim(byte[] from, byte[] end) throws IOException {
-        try {
-            db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(from, end), false);
-        } catch (RocksDBException e) {
-            throw failed(e);
-        }
+        run(() -> db.deleteFilesInRanges(db.getDefaultColumnFamily(), List.of(from, end), false));
     }
 
     @Override
     public void flush() throws IOException {
         try (FlushOptions wait = new FlushOptions().setWaitForFlush(true)) {
-            db.flush(wait);
-        } catch (RocksDBException e) {
-            throw failed(e);
+            run(() -> db.flush(wait));
         }
     }
 

@@ -6,7 +6,7 @@ import io.synod.logging.ProgressLog;
 import io.synod.node.learner.index.LogFollower.Kind;
 import io.synod.node.learner.index.LogFollower.Step;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.log.PositionGoneException;
+import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
@@ -163,7 +163,7 @@ public final class StreamIndex implements AutoCloseable {
                 && bytes - from.end().bytes() < STEP_BYTES; instance++) {
             Delivered delivered;
             try {
-                delivered = readOrNull(instance);
+                delivered = LogSearch.retained(log, instance);
             } catch (RecordDamagedException e) {
                 opened.addDamaged(instance);
                 continue;
@@ -195,14 +195,6 @@ public final class StreamIndex implements AutoCloseable {
      */
     private static long segmentFactor(int segments, boolean isCut) {
         return isCut ? segments : Math.max(segments, 1L << (2 * Math.clamp(segments - 1L, 0, 2)));
-    }
-
-    private @Nullable Delivered readOrNull(long instance) {
-        try {
-            return log.get(instance);
-        } catch (PositionGoneException e) {
-            return null;
-        }
     }
 
     private static int add(Delivered delivered, IndexTable opened, RecentStreams newest) throws IOException {
@@ -318,10 +310,7 @@ public final class StreamIndex implements AutoCloseable {
     }
 
     /** Returns what selects the values of a filter for one reader. */
-    public Selection select(@Nullable StreamFilter filter) {
-        if (filter == null) {
-            return Selection.ALL;
-        }
+    public Selection select(StreamFilter filter) {
         start();
         return new IndexedSelection(this, log, filter);
     }
@@ -377,7 +366,7 @@ public final class StreamIndex implements AutoCloseable {
             Delivered delivered;
             try {
                 delivered = instance - from.instance() > 256L * STEP_INSTANCES || bytes > 64 * STEP_BYTES ? null
-                        : readOrNull(instance);
+                        : LogSearch.retained(log, instance);
             } catch (RecordDamagedException e) {
                 return null;
             }

@@ -13,13 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps readers from taking this learner's part of the log for all that the cluster has. Every door asks here, and no
  * answer waits for a peer. Thread-safe.
  */
-public final class ClusterLog {
-
-    private final DeliveredLog log;
-
-    ClusterLog(DeliveredLog log) {
-        this.log = log;
-    }
+public record ClusterLog(DeliveredLog log) {
 
     /** Returns the kept instances that no learner has, and whose loss an operator has accepted. */
     public InstanceRanges givenUp() {

@@ -128,7 +128,7 @@ public final class LogSearch {
     }
 
     /** Returns an instance; null if it is not retained. */
-    static @Nullable Delivered retained(DeliveredLog log, long instance) {
+    public static @Nullable Delivered retained(DeliveredLog log, long instance) {
         try {
             return instance < log.first() ? null : log.get(instance);
         } catch (PositionGoneException e) {

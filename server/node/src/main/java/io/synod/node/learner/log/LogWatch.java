@@ -121,8 +121,9 @@ public final class LogWatch implements AutoCloseable {
                     return passed(from);
                 }
                 while (found.get() == 0 && !isOver()) {
-                    long left = (log.availability().paused() == null ? timeoutNanos : Math.min(timeoutNanos, PAUSED_NANOS))
-                            - (System.nanoTime() - begun);
+                    long left =
+                            (log.availability().paused() == null ? timeoutNanos : Math.min(timeoutNanos, PAUSED_NANOS))
+                                    - (System.nanoTime() - begun);
                     if (left <= 0) {
                         break;
                     }

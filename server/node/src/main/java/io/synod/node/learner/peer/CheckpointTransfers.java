@@ -16,13 +16,7 @@ import java.util.List;
  * Brings a checkpoint from a peer into this learner's store. Every answer must be of this learner's log, because the
  * peer may change to another log between two calls. Thread-safe.
  */
-public final class CheckpointTransfers {
-
-    private final CheckpointStore target;
-
-    public CheckpointTransfers(CheckpointStore target) {
-        this.target = target;
-    }
+public record CheckpointTransfers(CheckpointStore target) {
 
     /** Copies a checkpoint. */
     public void copy(PeerSource peer, LogId log, Offer offer) throws IOException, InterruptedException {

@@ -8,7 +8,6 @@ import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.util.ArrayList;
@@ -21,19 +20,13 @@ import java.util.stream.Collectors;
  * by their random numbers, so only who can read the log's entries can prolong a lease. The call is frequent, and unlike
  * a transfer it leaves its connection open. Thread-safe.
  */
-public final class LeaseCall {
+public record LeaseCall(PeerCalls peers) {
 
     public static final String PATH = "/peer/leases";
 
     /** So many numbers fit into the request line of every server. */
     static final int CLAIMS_MAX = 200;
     private static final int WAIT_MILLIS = 1_000;
-
-    private final PeerCalls peers;
-
-    public LeaseCall(PeerCalls peers) {
-        this.peers = peers;
-    }
 
     /** Returns a receipt for each claim, in their order. */
     List<LeaseReceipt> make(URI peer, List<Long> claims) throws IOException {
@@ -79,8 +72,7 @@ public final class LeaseCall {
     }
 
     public void answer(List<LeaseReceipt> receipts, PeerExchange exchange) throws IOException {
-        exchange.setHeader("Content-Type", "application/octet-stream");
-        try (OutputStream body = peers.seals().seal(exchange)) {
+        peers.seals().answer(exchange, body -> {
             DataOutputStream out = new DataOutputStream(new BufferedOutputStream(body));
             for (LeaseReceipt receipt : receipts) {
                 out.writeInt(receipt.learner());
@@ -91,7 +83,6 @@ public final class LeaseCall {
                 out.writeLong(receipt.assuredNanos());
             }
             out.flush();
-            PeerSeals.end(body);
-        }
+        });
     }
 }

@@ -41,8 +41,8 @@ public final class LeaseSender {
     @GuardedBy("this")
     private boolean isStopped;
 
-    public LeaseSender(PeerCalls peers, LeaseCall call) {
-        this.peers = peers;
+    public LeaseSender(LeaseCall call) {
+        this.peers = call.peers();
         this.call = call;
     }
 

@@ -6,7 +6,6 @@ import io.synod.protocol.entry.RewrittenBatch;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +42,11 @@ public final class LogFrames {
      * @throws IOException if the frame is cut, garbled or of another instance
      */
     public static @Nullable Bytes read(long instance, DataInputStream in) throws IOException {
-        InputStream source = in;
-        source.mark(1);
-        if (source.read() < 0) {
+        in.mark(1);
+        if (in.read() < 0) {
             return null;
         }
-        source.reset();
+        in.reset();
         long named = in.readLong();
         long check = in.readLong();
         int length = in.readInt();

@@ -9,25 +9,16 @@ import java.util.function.Supplier;
 /**
  * Adds a learner's membership to its answers, and checks a peer's membership before the learner takes that peer's log
  * (rules M3 and M17). Thread-safe.
+ *
+ * @param memberships supplies the memberships that this learner knows; any thread may call it
+ * @param levels the protocol levels that this build speaks
  */
-public final class PeerMembership {
+public record PeerMembership(Supplier<Memberships> memberships, Levels levels) {
 
     /** This header of an answer holds the number of the newest membership that the answering learner knows. */
     static final String NUMBER = "Synod-Membership";
     /** This header of an answer holds the protocol level of the newest membership. */
     static final String LEVEL = "Synod-Level";
-
-    private final Supplier<Memberships> memberships;
-    private final Levels levels;
-
-    /**
-     * @param memberships supplies the memberships that this learner knows; any thread may call it
-     * @param levels the protocol levels that this build speaks
-     */
-    public PeerMembership(Supplier<Memberships> memberships, Levels levels) {
-        this.memberships = memberships;
-        this.levels = levels;
-    }
 
     /** Returns the number of the newest membership that this learner knows. */
     public int number() {

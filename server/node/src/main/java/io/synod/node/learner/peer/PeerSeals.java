@@ -59,16 +59,24 @@ public final class PeerSeals {
         return drawn;
     }
 
-    /** Marks the end of a completely written body, so that the other side knows that nothing was cut off. */
-    static void end(OutputStream body) throws IOException {
-        body.flush();
-        if (body instanceof SealedOutput sealed) {
-            sealed.finish();
+    interface Body {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** Writes the body of an answer whose other headers are set. */
+    void answer(PeerExchange exchange, Body body) throws IOException {
+        exchange.setHeader("Content-Type", "application/octet-stream");
+        try (OutputStream out = seal(exchange)) {
+            body.writeTo(out);
+            out.flush();
+            if (out instanceof SealedOutput sealed) {
+                // Only a complete body gets the mark of its end, so the other side knows that nothing was cut off.
+                sealed.finish();
+            }
         }
     }
 
-    /** Returns the stream for an answer's body. The caller sets the headers first and calls {@link #end} last. */
-    OutputStream seal(PeerExchange exchange) throws IOException {
+    private OutputStream seal(PeerExchange exchange) throws IOException {
         KeyRing ring = keys.get();
         if (ring == null) {
             return exchange.body();

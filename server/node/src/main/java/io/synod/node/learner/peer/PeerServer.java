@@ -94,19 +94,14 @@ public final class PeerServer {
 
     /** Writes the decided batches from an instance on as {@link LogFrames}, up to the log's end or a size limit. */
     public void log(long from, PeerExchange exchange) throws IOException {
-        enter();
-        try {
+        transfer(() -> {
             Delivered delivered = first(from);
-            begin(exchange);
-            try (OutputStream body = seals.seal(exchange);
-                    OutputStream out = new BufferedOutputStream(body, BUFFER_BYTES)) {
+            answer(exchange, body -> {
+                OutputStream out = new BufferedOutputStream(body, BUFFER_BYTES);
                 write(from, delivered, out);
                 out.flush();
-                PeerSeals.end(body);
-            }
-        } finally {
-            transfers.release();
-        }
+            });
+        });
     }
 
     private void write(long from, @Nullable Delivered first, OutputStream out) throws IOException {
@@ -146,10 +141,8 @@ public final class PeerServer {
      *     an application restarts, or else the newest snapshot
      * @param offset how many bytes to skip, since the peer already has them
      */
-    public void snapshot(long instance, int offset,
-            PeerExchange exchange) throws IOException {
-        enter();
-        try {
+    public void snapshot(long instance, int offset, PeerExchange exchange) throws IOException {
+        transfer(() -> {
             LearnerSnapshot snapshot = instance == 0 ? beginning() : find(instance);
             if (snapshot == null) {
                 throw ProblemException.notFound(ProblemType.NO_SNAPSHOT, "there is no such snapshot here");
@@ -158,17 +151,11 @@ public final class PeerServer {
             if (offset < 0 || offset > state.length()) {
                 throw ProblemException.badRequest("offset is " + offset + " of " + state.length());
             }
-            begin(exchange);
             exchange.setHeader(INSTANCE, Long.toString(snapshot.instance()));
             exchange.setHeader(LENGTH, Integer.toString(state.length()));
             exchange.setHeader(CHECKSUM, Long.toHexString(state.checksum()));
-            try (OutputStream out = seals.seal(exchange)) {
-                out.write(state.slice(offset, state.length() - offset).toByteArray());
-                PeerSeals.end(out);
-            }
-        } finally {
-            transfers.release();
-        }
+            answer(exchange, out -> out.write(state.slice(offset, state.length() - offset).toByteArray()));
+        });
     }
 
     /** Lists the instances of the {@linkplain PeerOffers#snapshots snapshots} at which another learner may begin. */
@@ -223,13 +210,11 @@ public final class PeerServer {
      * may ask at once, so the answer does not count as a transfer.
      */
     public void stored(Holding own, PeerExchange exchange) throws IOException {
-        requireTrusted();
         writeLines(own.hasDisk() ? Stream.of(Long.toString(own.wholeThrough())) : Stream.empty(), exchange);
     }
 
     /** Writes what this learner holds of the log. */
     public void holding(HeldLog held, PeerExchange exchange) throws IOException {
-        requireTrusted();
         writeLines(held.toLines().stream(), exchange);
     }
 
@@ -247,7 +232,6 @@ public final class PeerServer {
 
     /** Writes the messages of consumers' failures. */
     public void failures(List<FailureMessage> messages, PeerExchange exchange) throws IOException {
-        requireTrusted();
         writeLines(messages.stream().map(FailureMessage::toLine), exchange);
     }
 
@@ -273,37 +257,26 @@ public final class PeerServer {
     }
 
     private void writeChecked(Supplier<byte[]> made, PeerExchange exchange) throws IOException {
-        enter();
-        try {
+        transfer(() -> {
             byte[] body = made.get();
             exchange.setHeader(CHECKSUM, Long.toHexString(Bytes.wrap(body).checksum()));
             writeBytes(body, exchange);
-        } finally {
-            transfers.release();
-        }
+        });
     }
 
     private void list(Stream<String> listed, PeerExchange exchange) throws IOException {
-        enter();
-        try {
-            writeLines(listed, exchange);
-        } finally {
-            transfers.release();
-        }
+        transfer(() -> writeLines(listed, exchange));
     }
 
     private void writeLines(Stream<String> listed, PeerExchange exchange) throws IOException {
+        requireTrusted();
         writeBytes(listed.map(line -> line + "\n").collect(Collectors.joining()).getBytes(StandardCharsets.US_ASCII),
                 exchange);
     }
 
     private void writeBytes(byte[] body, PeerExchange exchange) throws IOException {
-        begin(exchange);
         exchange.setHeader(LENGTH, Integer.toString(body.length));
-        try (OutputStream out = seals.seal(exchange)) {
-            out.write(body);
-            PeerSeals.end(out);
-        }
+        answer(exchange, out -> out.write(body));
     }
 
     /** A learner may begin after a bare checkpoint, since it then fetches the object's values in between. */
@@ -319,25 +292,17 @@ public final class PeerServer {
     }
 
     /** Writes the application's bytes of a checkpoint. */
-    public void checkpoint(long instance, String name,
-            PeerExchange exchange) throws IOException {
-        enter();
-        try {
+    public void checkpoint(long instance, String name, PeerExchange exchange) throws IOException {
+        transfer(() -> {
             CheckpointStore stored = checkpoints.store();
             Checkpoint checkpoint = stored == null ? null : stored.at(name, instance);
             if (stored == null || checkpoint == null) {
                 throw ProblemException.notFound(ProblemType.NO_CHECKPOINT,
                         "there is no checkpoint at instance " + instance + " here");
             }
-            begin(exchange);
             exchange.setHeader(LENGTH, Long.toString(checkpoint.bytes()));
-            try (OutputStream out = seals.seal(exchange)) {
-                stored.writeTo(checkpoint, out);
-                PeerSeals.end(out);
-            }
-        } finally {
-            transfers.release();
-        }
+            answer(exchange, out -> stored.writeTo(checkpoint, out));
+        });
     }
 
     /**
@@ -380,24 +345,33 @@ public final class PeerServer {
         }
     }
 
-    private void begin(PeerExchange exchange) {
-        exchange.setHeader("Content-Type", "application/octet-stream");
+    private void answer(PeerExchange exchange, PeerSeals.Body body) throws IOException {
         exchange.setHeader(LOG_ID, Long.toHexString(log.logId().value()));
         membership.say(exchange);
+        seals.answer(exchange, body);
+    }
+
+    private interface Transfer {
+        void run() throws IOException;
+    }
+
+    private void transfer(Transfer transfer) throws IOException {
+        requireTrusted();
+        if (!transfers.tryAcquire()) {
+            throw ProblemException
+                    .overloaded("too many learners are taking the log from this learner at the same time");
+        }
+        try {
+            transfer.run();
+        } finally {
+            transfers.release();
+        }
     }
 
     private void requireTrusted() {
         if (log.availability().isSuspect()) {
             throw ProblemException.unavailable(ProblemType.DOUBTED,
                     "this learner stopped since its log may be wrong: " + log.availability().stopped());
-        }
-    }
-
-    private void enter() {
-        requireTrusted();
-        if (!transfers.tryAcquire()) {
-            throw ProblemException
-                    .overloaded("too many learners are taking the log from this learner at the same time");
         }
     }
 }

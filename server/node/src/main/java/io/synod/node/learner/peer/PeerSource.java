@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Asks one learner ({@link PeerServer}) for its log and snapshots. One part of the log is in memory at a time. */
@@ -45,8 +46,6 @@ public final class PeerSource {
 
     /** The peer, or a proxy before it, cannot serve the request now. That says nothing about what the peer has. */
     static final class UnavailableException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         UnavailableException(String message) {
             super(message);
         }
@@ -54,8 +53,6 @@ public final class PeerSource {
 
     /** The peer no longer has the requested data, or never had it. */
     public static final class GoneException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         GoneException(String message) {
             super(message);
         }
@@ -63,8 +60,6 @@ public final class PeerSource {
 
     /** The peer knows a membership that this learner is about to hear of. */
     public static final class AheadException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         AheadException(String message) {
             super(message);
         }
@@ -87,24 +82,14 @@ public final class PeerSource {
      * required or is of a protocol level that this build does not speak.
      */
     static final class RefusedException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         RefusedException(String message) {
             super(message);
         }
     }
 
     /** An answer whose headers have arrived. Reading a sealed body also authenticates the headers. */
-    private final class Answer implements AutoCloseable {
-        private final HttpURLConnection response;
-        private final String path;
-        private final byte @Nullable [] asked;
-
-        Answer(HttpURLConnection response, String path, byte @Nullable [] asked) {
-            this.response = response;
-            this.path = path;
-            this.asked = asked;
-        }
+    private record Answer(PeerCalls peers, HttpURLConnection response, String path, byte @Nullable [] asked)
+            implements AutoCloseable {
 
         InputStream body() throws IOException {
             peers.membership().require(response);
@@ -312,19 +297,20 @@ public final class PeerSource {
      */
     public void forEachErasure(LogId log, ErasureRecord.Gap gap, Consumer<ErasureSpan> consumer) throws IOException {
         for (long after = gap.after(); after < gap.through();) {
-            List<ErasureSpan> spans = erasures(log, after, gap.through());
+            List<ErasureSpan> spans = parsed(log, "/peer/erasures?after=" + after + "&through=" + gap.through(),
+                    "record of erasures", ErasureLines::span);
             spans.forEach(consumer);
             after = spans.isEmpty() ? gap.through() : Math.max(after + 1, spans.getLast().instance());
         }
     }
 
-    private List<ErasureSpan> erasures(LogId log, long after, long through) throws IOException {
-        try (Answer answer = get("/peer/erasures?after=" + after + "&through=" + through)) {
+    private <T> List<T> parsed(LogId log, String path, String what, Function<String, T> ofLine) throws IOException {
+        try (Answer answer = get(path)) {
             List<String> lines = lines(answer);
             requireLog(log, logId(answer.response));
-            return lines.stream().map(ErasureLines::span).toList();
+            return lines.stream().map(ofLine).toList();
         } catch (IllegalArgumentException e) {
-            throw new IOException("its record of erasures cannot be understood: " + e.getMessage(), e);
+            throw new IOException("its " + what + " cannot be understood", e);
         }
     }
 
@@ -376,13 +362,7 @@ public final class PeerSource {
 
     /** Returns the messages of failures that the peer holds. */
     public List<FailureMessage> failures(LogId log) throws IOException {
-        try (Answer answer = get("/peer/failures")) {
-            List<String> lines = lines(answer);
-            requireLog(log, logId(answer.response));
-            return lines.stream().map(FailureMessage::ofLine).toList();
-        } catch (IllegalArgumentException e) {
-            throw new IOException("its messages of failures cannot be understood", e);
-        }
+        return parsed(log, "/peer/failures", "messages of failures", FailureMessage::ofLine);
     }
 
     private static List<String> lines(Answer answer) throws IOException {
@@ -493,7 +473,7 @@ public final class PeerSource {
         byte[] asked = peers.seals().ask(connection);
         int status = connection.getResponseCode();
         if (status == HttpURLConnection.HTTP_OK) {
-            return new Answer(connection, path, asked);
+            return new Answer(peers, connection, path, asked);
         }
         connection.disconnect();
         String answer = peer + " answers " + status + " to " + path;

@@ -141,9 +141,7 @@ public final class RecordWindow {
         if (instance < kept || instance > last || !busy.compareAndSet(false, true)) {
             return;
         }
-        ByteBuffer record = ByteBuffer.allocate(LogRecords.length(rewritten));
-        LogRecords.head(rewritten).writeTo(record);
-        rewritten.batch().writeTo(record);
+        ByteBuffer record = ByteBuffer.wrap(LogRecords.record(rewritten));
         int overhang = record.capacity() - length(instance);
         replacements.incrementAndGet();
         VarHandle.storeStoreFence();

@@ -8,6 +8,7 @@ import io.synod.file.StoreFiles;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.checkpoint.CheckpointRefusedException.Reason;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
@@ -42,7 +43,8 @@ class CheckpointStoreTests {
     }
 
     private CheckpointStore open() {
-        return new CheckpointStore(directory, 2, () -> log, () -> Long.MAX_VALUE, () -> 1_000, null);
+        return new CheckpointStore(directory, 2, () -> log, () -> Long.MAX_VALUE, () -> Levels.OLDEST,
+                () -> Long.MAX_VALUE, () -> 1_000, null);
     }
 
     private static byte[] random(long seed, int length) {
@@ -108,7 +110,8 @@ class CheckpointStoreTests {
         Checkpoint takenOver = put(open(), 10, 1);
         put(open(), 20, 1);
 
-        assertThat(new CheckpointStore(directory, 2, () -> LOG, () -> 0, () -> 1, new Continuation(LOG, 19)).all())
+        assertThat(new CheckpointStore(directory, 2, () -> LOG, () -> Long.MAX_VALUE, () -> Levels.OLDEST, () -> 0,
+                () -> 1, new Continuation(LOG, 19)).all())
                 .containsExactly(takenOver);
     }
 
@@ -125,7 +128,8 @@ class CheckpointStoreTests {
 
         store.linkForBackup(backup, 11);
 
-        assertThat(new CheckpointStore(backup, 2, () -> LOG, () -> 0, () -> 1, null).all())
+        assertThat(new CheckpointStore(backup, 2, () -> LOG, () -> Long.MAX_VALUE, () -> Levels.OLDEST, () -> 0,
+                () -> 1, null).all())
                 .extracting(Checkpoint::instance).containsExactly(5L, 10L, 20L, 20L, 20L, 20L);
     }
 
@@ -254,7 +258,7 @@ class CheckpointStoreTests {
     /** F06: what is left of the disk belongs to the log. */
     @Test
     void aCheckpointForWhichThereIsNoRoomLeavesNothingBehind() throws IOException {
-        CheckpointStore store = new CheckpointStore(directory, 2, () -> log,
+        CheckpointStore store = new CheckpointStore(directory, 2, () -> log, () -> Long.MAX_VALUE, () -> Levels.OLDEST,
                 () -> 4_000_000 - StoreFiles.bytesBelow(directory), () -> 1_000, null);
         assertThatThrownBy(() -> put(store, 10, 6_000_000)).is(refused(Reason.NO_ROOM));
         requireFiles(0);

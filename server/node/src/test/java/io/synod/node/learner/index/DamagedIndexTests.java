@@ -96,14 +96,16 @@ class DamagedIndexTests {
     @Test
     void aTableWithAFlippedBitThrowsOrIsEmptyOrGivesTheSameAnswers() throws IOException {
         List<Object> expected;
-        try (IndexTable table = new IndexTable(RocksIndexEngine.open(whole()))) {
+        try (IndexEngine engine = RocksIndexEngine.open(whole())) {
+            IndexTable table = new IndexTable(engine);
             expected = answers(table);
         }
         int noticed = 0;
         for (Path file : files(".*\\.sst|MANIFEST.*|CURRENT")) {
             // The offsets crowd towards a file's end, where the small records and the file's own index are.
             for (long back = 1; back <= Files.size(file); back += 1 + back / 4) {
-                try (IndexTable table = new IndexTable(RocksIndexEngine.open(flipped(file, Files.size(file) - back)))) {
+                try (IndexEngine engine = RocksIndexEngine.open(flipped(file, Files.size(file) - back))) {
+                    IndexTable table = new IndexTable(engine);
                     if (table.progress() != null) {
                         assertThat(answers(table)).as("%s, %s bytes before its end", file, back).isEqualTo(expected);
                     }

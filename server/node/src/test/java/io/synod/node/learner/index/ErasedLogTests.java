@@ -8,7 +8,6 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.state.BufferedValues;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.LogAtLevel;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.policy.erasure.ErasurePass;
@@ -158,7 +157,8 @@ class ErasedLogTests {
     @Test
     void e3AnIndexThatLacksTheCopiesIsMadeAgain() throws Exception {
         writeWithCopies();
-        try (IndexTable table = new IndexTable(RocksIndexEngine.open(directory))) {
+        try (IndexEngine engine = RocksIndexEngine.open(directory)) {
+            IndexTable table = new IndexTable(engine);
             table.beginSegment(1);
             table.commit(new IndexTable.Progress(LOG, 1, new IndexTable.Totals(9, 0, 0), 0, 9));
         }
@@ -180,11 +180,13 @@ class ErasedLogTests {
     @Test
     void e3CheckpointsLoseTheValuesThatWaitAndKeepTheApplicationsBytes() throws Exception {
         write(2, "secret", "ann");
-        CheckpointStore store = new CheckpointStore(directory, 2, () -> LOG, () -> Long.MAX_VALUE, () -> 1_000, null);
+        CheckpointStore store = new CheckpointStore(directory, 2, () -> LOG, () -> Long.MAX_VALUE, () -> Levels.OLDEST,
+                () -> Long.MAX_VALUE, () -> 1_000, null);
         Checkpoint early = store.put("early", state.snapshot(LOG), new ByteArrayInputStream(new byte[] {1, 2}));
         assertThat(files()).contains("secret");
         store.eraseBuffered();
-        store = new CheckpointStore(directory, 2, new LogAtLevel(LOG, Levels.BOUND), () -> Long.MAX_VALUE, () -> 1_000,
+        store = new CheckpointStore(directory, 2, () -> LOG, () -> Long.MAX_VALUE, () -> Levels.BOUND,
+                () -> Long.MAX_VALUE, () -> 1_000,
                 null);
         Checkpoint late = store.put("late", state.snapshot(LOG), new ByteArrayInputStream(new byte[] {3}));
 

@@ -39,7 +39,8 @@ class IndexTableTests {
             throws IOException {
         Random random = new Random(1);
         List<Long> expected = new ArrayList<>();
-        try (IndexTable table = new IndexTable(RocksIndexEngine.open(directory))) {
+        try (IndexEngine engine = RocksIndexEngine.open(directory)) {
+            IndexTable table = new IndexTable(engine);
             for (long instance = 1; instance < END; instance++) {
                 if (instance % 300 == 1) {
                     table.beginSegment(instance);
@@ -59,7 +60,8 @@ class IndexTableTests {
         }
 
         StreamFilter filter = StreamFilter.of(List.of(names.split(",", -1)));
-        try (IndexTable table = new IndexTable(RocksIndexEngine.open(directory))) {
+        try (IndexEngine engine = RocksIndexEngine.open(directory)) {
+            IndexTable table = new IndexTable(engine);
             assertThat(forwards(table, filter)).isEqualTo(expected);
             List<Long> backwards = new ArrayList<>();
             for (long found = table.lastUpTo(filter, END); found > 0; found = table.lastUpTo(filter, found - 1)) {

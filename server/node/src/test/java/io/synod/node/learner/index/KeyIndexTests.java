@@ -107,7 +107,8 @@ class KeyIndexTests {
     @Test
     void aKeyStaysForItsWindowAndGoesSoonAfterOrWithItsInstance() throws IOException {
         int window = 24;
-        try (KeyTable table = new KeyTable(IndexEngine.Opener.ROCKS.open(directory), LOG, 2, false)) {
+        try (IndexEngine engine = IndexEngine.Opener.ROCKS.open(directory)) {
+            KeyTable table = new KeyTable(engine, LOG, 2, false);
             for (int hour = 1; hour <= 100; hour++) {
                 table.turnOver(hour, window, 1);
                 table.add(deliver(addKeyed(new EntryWriter(64), hour)));

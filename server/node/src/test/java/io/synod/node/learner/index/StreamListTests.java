@@ -159,7 +159,8 @@ class StreamListTests {
         Random random = new Random(2);
         IntStream.range(0, 1_000).forEach(_ -> writeAtRandom(random));
         DeliveredLog log = logInMemory(1_024);
-        try (IndexTable table = new IndexTable(RocksIndexEngine.open(directory))) {
+        try (IndexEngine engine = RocksIndexEngine.open(directory)) {
+            IndexTable table = new IndexTable(engine);
             for (Delivered delivered : stored) {
                 if (delivered.instance() % 300 == 1) {
                     table.beginSegment(delivered.instance());

@@ -13,7 +13,6 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
-import io.synod.node.learner.checkpoint.LogAtLevel;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.MemoryLearnerStore;
 import io.synod.node.policy.exchange.CheckpointExchange.Offer;
@@ -72,7 +71,8 @@ class CheckpointTransfersTests {
     private PeerSource peer;
 
     private CheckpointStore open(String folder, int level) {
-        return new CheckpointStore(directory.resolve(folder), 3, new LogAtLevel(LOG, level), () -> Long.MAX_VALUE,
+        return new CheckpointStore(directory.resolve(folder), 3, () -> LOG, () -> Long.MAX_VALUE, () -> level,
+                () -> Long.MAX_VALUE,
                 () -> 1, null);
     }
 

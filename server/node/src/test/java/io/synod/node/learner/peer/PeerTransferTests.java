@@ -16,7 +16,6 @@ import io.synod.learner.setup.SuspectLog;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.checkpoint.Checkpoints;
-import io.synod.node.learner.checkpoint.LogAtLevel;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
@@ -280,8 +279,9 @@ class PeerTransferTests {
     /** Retention may cut the log where it keeps no snapshot, so that a checkpoint is the earliest state. */
     @Test
     void e3ALaterSnapshotIsOfferedInPlaceOfACheckpointThatLacksAHeldValue(@TempDir Path directory) throws Exception {
-        CheckpointStore kept = new CheckpointStore(directory, 2, new LogAtLevel(LogId.UNKNOWN, Levels.BOUND),
-                () -> Long.MAX_VALUE, () -> 1_000, null);
+        CheckpointStore kept =
+                new CheckpointStore(directory, 2, () -> LogId.UNKNOWN, () -> Long.MAX_VALUE, () -> Levels.BOUND,
+                        () -> Long.MAX_VALUE, () -> 1_000, null);
         peerServer = peerServer(new Checkpoints(kept));
         LogState state = stateAt(FIRST);
         kept.put("shop", state.snapshot(LogId.UNKNOWN), InputStream.nullInputStream());
@@ -397,7 +397,8 @@ class PeerTransferTests {
     void theNewestCheckpointOfEachNameAfterWhichTheLogIsThereIsTaken(@TempDir Path directory) throws Exception {
         seal(KeyRing.of(KEY), KeyRing.of(KEY));
         CheckpointStore target =
-                new CheckpointStore(directory, 3, () -> LogId.UNKNOWN, () -> Long.MAX_VALUE, () -> 1, null);
+                new CheckpointStore(directory, 3, () -> LogId.UNKNOWN, () -> Long.MAX_VALUE, () -> Levels.OLDEST,
+                        () -> Long.MAX_VALUE, () -> 1, null);
         peerServer = peerServer(new Checkpoints(target));
         assertThat(source.checkpoints().offers()).isEmpty();
         assertThat(source.snapshot(0)).isEqualTo(store.snapshot);

@@ -10,7 +10,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -34,9 +33,9 @@ class SealedStreamsTests {
 
     private static byte[] sealed(byte[] bytes) throws IOException {
         ByteArrayOutputStream sealed = new ByteArrayOutputStream();
-        try (OutputStream out = new SealedOutput(cipher("this"), sealed)) {
+        try (SealedOutput out = new SealedOutput(cipher("this"), sealed)) {
             out.write(bytes);
-            PeerSeals.end(out);
+            out.finish();
         }
         return sealed.toByteArray();
     }
@@ -66,7 +65,7 @@ class SealedStreamsTests {
     @Test
     void whatWasNotWrittenWholeShowsToBeCut() throws IOException {
         ByteArrayOutputStream sealed = new ByteArrayOutputStream();
-        try (OutputStream out = new SealedOutput(cipher("this"), sealed)) {
+        try (SealedOutput out = new SealedOutput(cipher("this"), sealed)) {
             out.write(bytes(70_000));
         }
         assertThatThrownBy(() -> opened(sealed.toByteArray(), "this")).isInstanceOf(EOFException.class);

@@ -46,7 +46,8 @@ class MissingCheckpointsTests {
         List<Integer> told = new ArrayList<>();
         Repairer repairer = new Repairer(() -> new PeerAddresses(List.of(), List.of()), Scheduler.SYSTEM);
         MissingCheckpoints fetcher = new MissingCheckpoints(new CheckpointExchange(), log,
-                new CheckpointStore(directory, 2, () -> LOG, () -> Long.MAX_VALUE, () -> 1, null),
+                new CheckpointStore(directory, 2, () -> LOG, () -> Long.MAX_VALUE, () -> Levels.OLDEST,
+                        () -> Long.MAX_VALUE, () -> 1, null),
                 new PeerCalls(() -> new PeerAddresses(List.of(), List.of()), ServiceCalls.plain(),
                         new PeerSeals(() -> null, 1, new SplittableRandom(1)),
                         new PeerMembership(() -> known, Levels.OWN), Scheduler.SYSTEM),

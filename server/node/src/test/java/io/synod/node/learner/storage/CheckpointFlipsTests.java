@@ -14,6 +14,7 @@ import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.policy.retention.ObjectBase;
 import io.synod.node.policy.retention.ObjectTails;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.entry.ObjectLayout;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -35,6 +36,7 @@ class CheckpointFlipsTests {
 
     private static CheckpointStore open(Path learner) {
         return new CheckpointStore(learner.resolve(CheckpointStore.DIRECTORY), 1, () -> StoreRig.LOG,
+                () -> Long.MAX_VALUE, () -> Levels.OLDEST,
                 () -> Long.MAX_VALUE, () -> 1_000, null);
     }
 

@@ -7,6 +7,7 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.LearnerRecovery;
 import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
 import io.synod.retention.Retention;
@@ -146,6 +147,7 @@ class ContinuedStoreTests {
 
     private static CheckpointStore checkpoints(Path learner) {
         return new CheckpointStore(learner.resolve("checkpoints"), 2, () -> StoreRig.LOG, () -> Long.MAX_VALUE,
+                () -> Levels.OLDEST, () -> Long.MAX_VALUE,
                 () -> 1_000, null);
     }
 

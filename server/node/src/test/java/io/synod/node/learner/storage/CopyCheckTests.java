@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.checkpoint.CheckpointFiles;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.Levels;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ class CopyCheckTests {
         try (StoreRig rig = StoreRig.open(directory.resolve("original"))) {
             rig.append(100, 1_000);
             new CheckpointStore(copy().resolve(CheckpointStore.DIRECTORY), 2, () -> StoreRig.LOG, () -> Long.MAX_VALUE,
+                    () -> Levels.OLDEST, () -> Long.MAX_VALUE,
                     () -> 1_000, null).put("books", rig.snapshot(), new ByteArrayInputStream(new byte[10_000]));
             rig.settle();
             rig.store.copyTo(copy().resolve("store"));
