@@ -47,7 +47,7 @@ class StartScrubTests {
         cluster.stopAll();
         List.of(REPLICA, "client-0").forEach(cluster::start);
         cluster.submit(10);
-        long last = cluster.node(REPLICA).learner().readIndexes().await(60_000).instance();
+        long last = cluster.node(REPLICA).learner().calls().readIndexes().await(60_000).instance();
         until(() -> cluster.node(REPLICA).learner().store().stored() >= last);
     }
 

@@ -139,7 +139,7 @@ final class SweptCluster implements AutoCloseable {
                     (_, _, known) -> outcome.complete(known));
             events.put(stream, ((ValueOutcome.Decided) outcome.join()).instance());
         }
-        var _ = learner().readIndexes().await(WAIT_MAX.toMillis());
+        var _ = learner().calls().readIndexes().await(WAIT_MAX.toMillis());
     }
 
     private void writeKeys() throws InterruptedException {
@@ -153,10 +153,10 @@ final class SweptCluster implements AutoCloseable {
 
     private static void writeSideFiles(ServerNode node) throws Exception {
         LearnerPart learner = node.learner();
-        long last = learner.readIndexes().await(WAIT_MAX.toMillis()).instance();
+        long last = learner.calls().readIndexes().await(WAIT_MAX.toMillis()).instance();
         assertThat(node.loop().execute(learner.role()::takeSnapshot)).isTrue();
         until(() -> learner.store().snapshots().stream().anyMatch(instance -> instance >= last));
-        var _ = learner.checkpointCalls().put(CHECKPOINT, last, null,
+        var _ = learner.calls().checkpoints().put(CHECKPOINT, last, null,
                 _ -> new ByteArrayInputStream(eventOf(CHECKPOINT).getBytes(StandardCharsets.UTF_8)));
         Objects.requireNonNull(learner.checkpoints().store()).delete("former", last);
         var _ = learner.backups().take("nightly");
@@ -173,7 +173,7 @@ final class SweptCluster implements AutoCloseable {
     private void trim() throws InterruptedException {
         long last = learner().log().last();
         try {
-            learner().trims().trim(Long.toString(last), null, _ -> {});
+            learner().calls().trims().trim(Long.toString(last), null, _ -> {});
         } catch (ProblemException _) {
             // The request stands until the learners have stored the instances.
         }
@@ -293,7 +293,7 @@ final class SweptCluster implements AutoCloseable {
     }
 
     private void requireIndexes() throws InterruptedException {
-        var _ = learner().readIndexes().await(WAIT_MAX.toMillis());
+        var _ = learner().calls().readIndexes().await(WAIT_MAX.toMillis());
         events.keySet().forEach(stream -> requireStream(stream, List.of(eventOf(stream))));
         requireStream(ERASED, List.of());
         eventually("the first key", () -> {
@@ -307,7 +307,7 @@ final class SweptCluster implements AutoCloseable {
 
     private void requireStream(String stream, List<String> expected) {
         ValuePages pages =
-                new ValuePages(learner().log(), new LogWatch(learner().log()), learner().readIndexes()::await);
+                new ValuePages(learner().log(), new LogWatch(learner().log()), learner().calls().readIndexes()::await);
         eventually("the stream " + stream, () -> {
             assertThat(pages.page(Map.of("stream", new String[] {stream}), ReaderBudget.ofService().open("test"))
                     .values()).as(stream).map(DeliveredValue::value).isEqualTo(expected);
@@ -316,7 +316,7 @@ final class SweptCluster implements AutoCloseable {
     }
 
     private KeyFindings findFirstKey() throws InterruptedException {
-        return learner().keys().find(List.of(QuotedKey.digest(Bytes.ofUtf8("pay:0"))));
+        return learner().calls().keys().find(List.of(QuotedKey.digest(Bytes.ofUtf8("pay:0"))));
     }
 
     /** The victim's acceptor either has all that it had, or is out until an operator does what it says. */

@@ -38,7 +38,7 @@ final class Eraser implements AutoCloseable {
     private static final Logger logger = Logger.of(Eraser.class);
 
     private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-    private static final Duration POLL = Duration.ofMillis(10);
+    private static final Duration FLUSH_MAX = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(2);
 
     /** The erasures of at least this time share a pass, since each pass ends with a purge of the store's files. */
@@ -143,11 +143,8 @@ final class Eraser implements AutoCloseable {
     private long pass() throws IOException, InterruptedException {
         ErasureWalk.Horizon horizon = walk.horizon();
         long last = horizon.instance();
-        while (store.stored() < last) {
-            if (store.failure() != null) {
-                throw new IOException("the store has failed: " + store.failure());
-            }
-            scheduler.sleep(POLL);
+        if (store.stored() < last && !store.flush(FLUSH_MAX)) {
+            throw new IOException("the store " + (store.failure() == null ? "hangs" : "has failed: " + store.failure()));
         }
         Erasures erasures = unfinished.upTo(last);
         ErasurePass pass = new ErasurePass(erasures, last, horizon.buffered());

@@ -2,12 +2,13 @@ package io.synod.node.learner;
 
 import io.synod.logging.Logger;
 import io.synod.node.learner.call.ErasureCalls;
-import io.synod.node.learner.log.UnfinishedErasures;
+import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,22 +24,23 @@ final class InheritedErasures {
     private static final int REQUESTS_MAX = 64;
 
     private static final Duration ROUND = Duration.ofSeconds(1);
-    private static final Duration POLL = Duration.ofMillis(20);
 
     private final KeptErasures record;
+    private final DeliveredLog log;
     private final ErasureCalls calls;
     private final Scheduler scheduler;
     private final int count;
     private volatile @Nullable ScheduledThread thread;
 
     /** Hides the values. The loop must not run yet, and the log must have no reader yet. */
-    InheritedErasures(KeptErasures record, UnfinishedErasures unfinished, ErasureCalls calls, Scheduler scheduler) {
+    InheritedErasures(KeptErasures record, DeliveredLog log, ErasureCalls calls, Scheduler scheduler) {
         this.record = record;
+        this.log = log;
         this.calls = calls;
         this.scheduler = scheduler;
         List<LogEntry.Erasure> all = record.inherited(Integer.MAX_VALUE);
         this.count = all.size();
-        unfinished.hide(all);
+        log.erasures().hide(all);
     }
 
     void start() {
@@ -53,10 +55,8 @@ final class InheritedErasures {
         try {
             for (List<LogEntry.Erasure> next = next(); !next.isEmpty(); next = next()) {
                 calls.request(next, ROUND);
-                long endNanos = scheduler.nanoTime() + ROUND.toNanos();
-                while (next().stream().anyMatch(next::contains) && scheduler.nanoTime() - endNanos < 0) {
-                    scheduler.sleep(POLL);
-                }
+                List<LogEntry.Erasure> asked = next;
+                var unused = log.await(() -> Collections.disjoint(next(), asked), ROUND.toNanos(), scheduler);
             }
             logger.info("This log has repeated the erasures of the former log");
         } catch (InterruptedException e) {

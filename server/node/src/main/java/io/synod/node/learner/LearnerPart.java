@@ -182,7 +182,7 @@ public final class LearnerPart implements RolePart {
         this.backups = new Backups(new Backups.Owner(configuration.cluster(), configuration.id()),
                 copies(), log, store, checkpoints,
                 repairs.inspection(learner.storage(), checkpoints, fetcher), scheduler);
-        this.inherited = new InheritedErasures(erasureRecord, log.erasures(), calls.erasures(), scheduler);
+        this.inherited = new InheritedErasures(erasureRecord, log, calls.erasures(), scheduler);
         this.eraser = new Eraser(repairs, store, checkpoints, copies());
         this.diskWatch = watchDisk(configuration.freeBytesMin(), loop);
         this.outputs = new LearnerOutputs(role, log, store, calls, erasureRecord, catchUp, fetcher, host.statusLog());

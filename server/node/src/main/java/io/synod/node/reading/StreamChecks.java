@@ -32,7 +32,6 @@ import io.synod.runtime.thread.Scheduler;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +53,6 @@ public final class StreamChecks {
     /** A new cluster gets its first instance as soon as a proposer leads. */
     private static final long BEGIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private static final Duration BEGIN_POLL = Duration.ofMillis(5);
 
     private final DeliveredLog log;
     private final StreamIndex index;
@@ -94,11 +92,9 @@ public final class StreamChecks {
      */
     public void awaitPresent() throws InterruptedException {
         var unused = readIndexes.await(ReadPosition.WAIT_MILLIS_DEFAULT);
-        for (long end = scheduler.nanoTime() + BEGIN_NANOS; log.last() == 0; scheduler.sleep(BEGIN_POLL)) {
-            if (scheduler.nanoTime() - end > 0) {
-                throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                        "the log has not begun yet: no proposer has led");
-            }
+        if (!log.await(() -> log.last() > 0, BEGIN_NANOS, scheduler)) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
+                    "the log has not begun yet: no proposer has led");
         }
     }
 

@@ -49,8 +49,6 @@ public final class Backups {
     private static final long REREAD_BYTES_MAX = 128L << 20;
     private static final Duration FLUSH_MAX = Duration.ofSeconds(10);
     private static final Duration ERASURE_MAX = Duration.ofSeconds(20);
-    private static final Duration ERASURE_POLL = Duration.ofMillis(10);
-
     private static final Pattern NAME = Pattern.compile("[0-9A-Za-z-]{0,64}");
     private static final Logger logger = Logger.of(Backups.class);
 
@@ -214,13 +212,9 @@ public final class Backups {
     /** A backup that begins after an erasure must not have the erased values (rule E3). */
     private void awaitErasures() throws InterruptedException {
         long last = log.last();
-        long endNanos = scheduler.nanoTime() + ERASURE_MAX.toNanos();
-        while (log.erasedThrough() < last) {
-            if (scheduler.nanoTime() - endNanos > 0) {
-                throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this learner is still carrying out an"
-                        + " erasure, and a copy would have the erased values: ask again later");
-            }
-            scheduler.sleep(ERASURE_POLL);
+        if (!log.await(() -> log.erasedThrough() >= last, ERASURE_MAX.toNanos(), scheduler)) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this learner is still carrying out an erasure,"
+                    + " and a copy would have the erased values: ask again later");
         }
     }
 

@@ -21,6 +21,7 @@ import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.role.Invariant;
+import io.synod.runtime.thread.Scheduler;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -109,7 +110,7 @@ public final class DeliveredLog {
         this.store = store;
         this.continuation = continuation;
         this.sources = sources;
-        this.erasures = new UnfinishedErasures(store.unfinishedErasures(), newErasures);
+        this.erasures = new UnfinishedErasures(store.unfinishedErasures(), newErasures, waiters);
         this.last = store.stored();
         this.window = new RecordWindow(last + 1, this.instancesMax, bytesMax);
         this.streamCache = emptyCache();
@@ -435,10 +436,25 @@ public final class DeliveredLog {
     }
 
     /**
-     * Returns a shared future that completes when the log next gets instances, a name or another availability. Take it
-     * before looking at the log. Code that follows on it may run on the loop's thread, and must not wait.
+     * Returns a shared future that completes when the log next gets instances, a name or another availability, or
+     * finishes an erasure. Take it before looking at the log. Code that follows on it may run on the loop's thread, and
+     * must not wait.
      */
     public CompletableFuture<Boolean> nextChange() {
         return waiters.nextChange();
+    }
+
+    /** Waits for a condition that only a {@linkplain #nextChange change} makes true, and returns whether it holds. */
+    public boolean await(BooleanSupplier condition, long timeoutNanos, Scheduler scheduler)
+            throws InterruptedException {
+        long begunNanos = scheduler.nanoTime();
+        for (var change = nextChange(); !condition.getAsBoolean(); change = nextChange()) {
+            long leftNanos = timeoutNanos - (scheduler.nanoTime() - begunNanos);
+            if (leftNanos <= 0) {
+                return false;
+            }
+            var unused = scheduler.awaitDone(change, leftNanos);
+        }
+        return true;
     }
 }

@@ -27,12 +27,15 @@ public final class UnfinishedErasures {
     /** The erasures that are hidden before they are delivered (rules E11 and E12), by their streams. */
     private final Map<Bytes, LogEntry.Erasure> inherited = new HashMap<>();
 
+    private final Waiters waiters;
     private volatile Erasures mask;
     /** The last delivered instance that may have an erasure, finished or not. */
     private volatile long newest;
     private volatile Runnable listener = () -> {};
 
-    UnfinishedErasures(Map<Long, Bytes> stored, Function<Map<Bytes, LogPosition>, Erasures> newErasures) {
+    UnfinishedErasures(Map<Long, Bytes> stored, Function<Map<Bytes, LogPosition>, Erasures> newErasures,
+            Waiters waiters) {
+        this.waiters = waiters;
         this.newErasures = newErasures;
         batches = new ConcurrentSkipListMap<>(stored);
         mask = upTo(Long.MAX_VALUE);
@@ -83,6 +86,7 @@ public final class UnfinishedErasures {
         Erasures left = upTo(Long.MAX_VALUE);
         inherited.values().forEach(left::add);
         mask = left;
+        waiters.wake();
     }
 
     /** Returns the erasures up to an instance. */

@@ -18,7 +18,6 @@ import io.synod.retention.Census;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,18 +38,17 @@ public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIn
         @Nullable StoreHealing healing, Supplier<Census> census, Scheduler scheduler) {
 
     private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-    private static final Duration POLL = Duration.ofMillis(1);
     private static final int SPANS_A_PAGE = 10_000;
 
     /** The last delivered instance, and the values that wait for their turn there. */
     public record Horizon(long instance, List<LogEntry.Values> buffered) {}
 
     /** Returns the present horizon, once the log has it. */
-    public Horizon horizon() throws InterruptedException {
+    public Horizon horizon() throws IOException, InterruptedException {
         Horizon horizon = loop.call((now, effects) -> new Horizon(learner.logState().position(),
                 learner.logState().bufferedValues()), LOOP_NANOS_MAX);
-        while (log.last() < horizon.instance) {
-            scheduler.sleep(POLL);
+        if (!log.await(() -> log.last() >= horizon.instance, LOOP_NANOS_MAX, scheduler)) {
+            throw new IOException("the loop has not handed out instance " + horizon.instance);
         }
         return horizon;
     }

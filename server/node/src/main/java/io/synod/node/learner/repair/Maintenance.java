@@ -1,5 +1,6 @@
 package io.synod.node.learner.repair;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.logging.Logger;
 import io.synod.node.policy.repair.MaintenanceQueue;
 import io.synod.node.policy.repair.MaintenanceQueue.Lane;
@@ -34,11 +35,14 @@ public final class Maintenance implements AutoCloseable {
     private static final Logger logger = Logger.of(Maintenance.class);
 
     private final Scheduler scheduler;
-    // This object's monitor guards the following fields.
+    @GuardedBy("this")
     private final MaintenanceQueue<Job> queue = new MaintenanceQueue<>();
     /** The end of the next run of each job that waits. */
+    @GuardedBy("this")
     private final Map<Job, CompletableFuture<Boolean>> requested = new LinkedHashMap<>();
+    @GuardedBy("this")
     private final Map<Job, ScheduledThread> workers = new LinkedHashMap<>();
+    @GuardedBy("this")
     private boolean isClosed;
 
     public Maintenance(Scheduler scheduler) {
@@ -82,6 +86,7 @@ public final class Maintenance implements AutoCloseable {
         return isClosed;
     }
 
+    @GuardedBy("this")
     private void begin(List<Job> due) {
         for (Job job : isClosed ? List.<Job>of() : due) {
             CompletableFuture<Boolean> ended = Objects.requireNonNull(requested.remove(job));

@@ -1,5 +1,6 @@
 package io.synod.node.learner.repair;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.logging.Logger;
@@ -43,6 +44,7 @@ public final class Scrubber implements Need {
     private final Scheduler scheduler;
     private final Path note;
     /** This object's monitor guards the machine. */
+    @GuardedBy("this")
     private final Scrub scrub;
     private final AtomicLong bytes = new AtomicLong();
     private volatile @Nullable String startDamage;

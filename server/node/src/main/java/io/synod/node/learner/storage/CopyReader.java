@@ -1,5 +1,6 @@
 package io.synod.node.learner.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.backup.BackupLayout;
 import io.synod.file.StoreFiles;
 import io.synod.learner.output.Delivered;
@@ -46,6 +47,7 @@ public final class CopyReader implements AutoCloseable {
     /** The last instance that the copy has in common with the learner's log. */
     private final long last;
     private volatile InstanceRanges holes = InstanceRanges.NONE;
+    @GuardedBy("this")
     private boolean isClosed;
 
     private CopyReader(Path directory, LogReader table, LogTable.Loaded loaded, long last) {

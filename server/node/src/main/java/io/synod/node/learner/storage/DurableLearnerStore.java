@@ -60,7 +60,6 @@ public final class DurableLearnerStore implements LearnerStore {
     private static final Logger log = Logger.of(DurableLearnerStore.class);
     private static final long GROUP_BYTES_MAX = 8 << 20;
     private static final long TELL_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final Duration POLL = Duration.ofMillis(2);
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
 
@@ -90,6 +89,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private volatile NavigableMap<Long, Bytes> unfinished = Collections.emptyNavigableMap();
 
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private volatile CompletableFuture<Boolean> nextCommit = new CompletableFuture<>();
     private final AtomicInteger reviewsLeft = new AtomicInteger();
     private volatile @Nullable LogExtent extent;
 
@@ -387,6 +387,9 @@ public final class DurableLearnerStore implements LearnerStore {
             engine.commit(lastCommit + 1, group.changes());
             lastCommit++;
             records.committed(group.changes(), range.last());
+            CompletableFuture<Boolean> made = nextCommit;
+            nextCommit = new CompletableFuture<>();
+            made.complete(true);
             tell();
             if (reclaims) {
                 engine.reclaim(range.first());
@@ -437,20 +440,18 @@ public final class DurableLearnerStore implements LearnerStore {
         tell();
     }
 
-    /**
-     * Commits the instances that were handed over so far without the usual pause, and waits until they are durable. Any
-     * thread but the loop's may call it.
-     *
-     * @return false if the store fails or the timeout passes first
-     */
+    @Override
     public boolean flush(Duration timeout) throws InterruptedException {
         long instance = awaitedInstance.accumulateAndGet(handedInstance, Math::max);
-        long deadlineNanos = scheduler.nanoTime() + timeout.toNanos();
         thread.unpark();
-        while (records.stored() < instance && failure == null && scheduler.nanoTime() - deadlineNanos < 0) {
-            scheduler.sleep(POLL);
+        long deadlineNanos = scheduler.nanoTime() + timeout.toNanos();
+        for (var commit = nextCommit; records.stored() < instance; commit = nextCommit) {
+            if (ended.isDone() || !scheduler.awaitDone(CompletableFuture.anyOf(commit, ended),
+                    Math.max(1, deadlineNanos - scheduler.nanoTime()))) {
+                return false;
+            }
         }
-        return records.stored() >= instance;
+        return true;
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.synod.node.learner.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.logging.Logger;
 import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.node.policy.erasure.ErasureSpan;
@@ -37,6 +38,7 @@ public final class KeptErasures {
     private static final Logger logger = Logger.of(KeptErasures.class);
 
     private final boolean hasDisk;
+    @GuardedBy("this")
     private final ErasureRecord record = new ErasureRecord();
     /** Guards the file and the fields about it. It is taken before this object's monitor, which guards the record. */
     private final Object disk = new Object();
@@ -44,11 +46,14 @@ public final class KeptErasures {
     private volatile LogId log;
 
     /** No erasure lies after this instance, up to the last delivered one. */
+    @GuardedBy("this")
     private long last;
 
+    @GuardedBy("disk")
     private @Nullable ErasureIndex index;
 
     /** Whether the file has damage, or lines that may not count any more. */
+    @GuardedBy("disk")
     private boolean needsRewrite;
 
     /**
@@ -202,12 +207,14 @@ public final class KeptErasures {
         return blocks.isEmpty() ? 0 : blocks.getLast().end();
     }
 
+    @GuardedBy("disk")
     private void onDamage(ErasureFile file) throws IOException {
         needsRewrite = true;
         load(file);
     }
 
     /** Indexes the file anew. What it has lost becomes a gap. */
+    @GuardedBy("disk")
     private void load(ErasureFile file) throws IOException {
         ErasureRecord stored = new ErasureRecord();
         index = new ErasureIndex(file, stored);
@@ -252,7 +259,9 @@ public final class KeptErasures {
             }
             needsRewrite = false;
             synchronized (this) {
-                spans.forEach(record::release);
+                for (ErasureSpan span : spans) {
+                    record.release(span);
+                }
             }
         }
     }

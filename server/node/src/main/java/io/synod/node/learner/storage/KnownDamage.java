@@ -1,5 +1,6 @@
 package io.synod.node.learner.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.protocol.InstanceRanges;
 import java.util.Objects;
@@ -14,8 +15,10 @@ final class KnownDamage {
     private final Runnable onChange;
     private volatile @Nullable StoreDamage damage;
     /** The holes that a check of their whole file has confirmed. */
+    @GuardedBy("this")
     private InstanceRanges examined = InstanceRanges.NONE;
     private volatile boolean isSnapshotDoubted;
+    @GuardedBy("this")
     private long first = 1;
 
     /** @param onChange runs on the reporter's thread whenever the holes change, and must not wait */
@@ -66,6 +69,7 @@ final class KnownDamage {
         closed(InstanceRanges.of(1, instance - 1));
     }
 
+    @GuardedBy("this")
     private void set(@Nullable StoreDamage now) {
         if (!Objects.equals(now, damage)) {
             damage = now;

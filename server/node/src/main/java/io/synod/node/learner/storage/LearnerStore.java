@@ -11,6 +11,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.runtime.storage.StorageState;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -133,4 +134,14 @@ public interface LearnerStore extends AutoCloseable {
 
     /** Has the instances up to one committed without waiting for a larger group, which would not come. */
     default void hurry(long instance) {}
+
+    /**
+     * Commits the instances that were handed over so far without the usual pause, and waits until they are durable. Any
+     * thread but the loop's may call it.
+     *
+     * @return false if the store fails or the timeout passes first
+     */
+    default boolean flush(Duration timeout) throws InterruptedException {
+        return true;
+    }
 }
