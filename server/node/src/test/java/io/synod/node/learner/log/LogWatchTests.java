@@ -15,6 +15,7 @@ import io.synod.protocol.SessionId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -62,6 +63,17 @@ class LogWatchTests {
             for (int i = 0; i < woken.size(); i++) {
                 assertThat(woken.get(i).get()).isEqualTo(new LogPosition(1L + i % 7, 0));
             }
+        }
+    }
+
+    @Test
+    void aPauseEndsAWaitThatBeganBeforeIt() throws Exception {
+        try (LogWatch.Follower follower = watch.follow(Interest.ALL)) {
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
+                    .execute(() -> log.availability().cutOff("no acceptor answers"));
+            long begunNanos = System.nanoTime();
+            assertThat(follower.await(LogPosition.atStartOf(1), LONG)).isNull();
+            assertThat(System.nanoTime() - begunNanos).isLessThan(LONG);
         }
     }
 
