@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The commands of aggregates keep the rules T18 and T19, and each shortcut without its safeguard is caught. */
-@Tag("long")
 @Isolated("a mutant changes a class for the whole JVM")
 class AggregateRunTests {
 
@@ -26,14 +25,17 @@ class AggregateRunTests {
     private static final String UNWRITTEN = "a command .* which is not in the log";
 
     @Test
+    @Tag("slow")
     void nothingGoesWrongWhereClientsRunCommands() {
         Totals totals = SeedRunner.of(Mix.AGGREGATES).run(1, Seeds.shareOf(100), result -> {});
 
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();
         assertThat(totals.faults().commands).containsKeys("plain", "declined", "keyed", "repeating", "abandoned",
-                "unknown", "refused", "shared append", "shared question", "continued", "met an erasure",
-                "met another log", "state gone");
+                "unknown", "shared append", "shared question", "continued", "met an erasure", "state gone");
+        if (Seeds.areAllRun()) {
+            assertThat(totals.faults().commands).containsKeys("refused", "met another log");
+        }
     }
 
     static Stream<Arguments> mutants() {
@@ -62,6 +64,7 @@ class AggregateRunTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("long")
     void aMutantIsCaught(String name, Class<?> caller, String method, String failure)
             throws IOException, ClassNotFoundException {
         Mutants.requireCaughtWithout(name, caller.getName(), method, Mutants.runs(Mix.AGGREGATES, MUTANT_SEEDS_MAX),

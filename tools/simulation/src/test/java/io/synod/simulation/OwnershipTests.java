@@ -11,7 +11,6 @@ import io.synod.node.learner.log.ReadFence;
 import io.synod.node.policy.ownership.OperatorCalls;
 import io.synod.node.policy.ownership.OwnerCalls;
 import io.synod.node.reading.StreamChecks;
-import io.synod.simulation.node.Roles;
 import io.synod.simulation.option.Mix;
 import java.io.IOException;
 import java.util.stream.Stream;
@@ -23,21 +22,23 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Processes that contend for a consumer keep the rules W1 to W9, and each mutant of those rules is caught. */
-@Tag("long")
 @Isolated("a mutant changes a class for the whole JVM")
 class OwnershipTests {
 
     private static final int MUTANT_SEEDS_MAX = 100;
 
     @Test
+    @Tag("slow")
     void nothingGoesWrongWhereConsumersHaveOwners() {
         Totals totals = SeedRunner.of(Mix.OWNERS).run(1, Seeds.shareOf(100), result -> {});
 
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();
         assertThat(totals.faults().owners).containsKeys("stood by", "fenced move", "fenced read", "reset", "deleted",
-                "set back", "skipped", "parked", "unparked", "fenced without an epoch", "passed on after the heal",
-                "moved on", "halved");
+                "set back", "skipped", "parked", "fenced without an epoch", "passed on after the heal", "halved");
+        if (Seeds.areAllRun()) {
+            assertThat(totals.faults().owners).containsKeys("unparked", "moved on");
+        }
     }
 
     static Stream<Arguments> mutants() {
@@ -59,10 +60,10 @@ class OwnershipTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("long")
     void aMutantIsCaught(String name, Class<?> caller, String method, String failure)
             throws IOException, ClassNotFoundException {
-        try (RemovedCall _ = new RemovedCall(caller.getName(), method)) {
-            Mutants.requireCaught(name, Roles.GENUINE, Mutants.runs(Mix.OWNERS, MUTANT_SEEDS_MAX), failure);
-        }
+        Mutants.requireCaughtWithout(name, caller.getName(), method, Mutants.runs(Mix.OWNERS, MUTANT_SEEDS_MAX),
+                failure);
     }
 }
