@@ -15,7 +15,7 @@
   <description>Deterministic simulation of whole clusters: virtual network, clock and disk, and checkers</description>
 
   <properties>
-    <!-- The share of their seeds that tests of the genuine roles run. Mutants and seeds that once failed always run in full. -->
+    <!-- The share of their seeds that tests of the genuine roles run. Mutants always run in full. -->
     <synod.simulation.percent>5</synod.simulation.percent>
     <!-- The heap decides how many seeds run at a time, so it grows with the machine. -->
     <synod.test.heap>-XX:MaxRAMPercentage=25</synod.test.heap>
@@ -52,6 +52,11 @@
       <artifactId>byte-buddy-agent</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -61,6 +66,11 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <skipTests>${synod.simulation.skip}</skipTests>
+          <!-- KeptSeedsTests runs unit tests of these modules against mutants. -->
+          <additionalClasspathElements>
+            <element>${project.basedir}/../../common/target/test-classes</element>
+            <element>${project.basedir}/../../server/node/target/test-classes</element>
+          </additionalClasspathElements>
           <systemPropertyVariables>
             <synod.simulation.percent>${synod.simulation.percent}</synod.simulation.percent>
           </systemPropertyVariables>

@@ -249,6 +249,21 @@ class ClientSendingTests {
                 .isEqualTo(1));
     }
 
+    /** The oldest block is sent in any case, so only the second shows what counts against the window. */
+    @Test
+    void blocksThatLearnersHoldLeaveTheWindowToAllRefusedOnes() {
+        ScriptedCluster narrow = ScriptedCluster.open(SETTINGS.withWindow(4, 1 << 20));
+        for (String value : List.of("a", "b", "c", "d")) {
+            narrow.submit(value);
+        }
+        List<Sent> sent = narrow.takeSent();
+        narrow.refuse(sent.get(0), Reason.OVERLOADED);
+        narrow.refuse(sent.get(1), Reason.OVERLOADED);
+        narrow.decide(sent.get(2), sent.get(3));
+        narrow.pass(5);
+        assertThat(narrow.takeSent()).extracting(again -> again.values().firstNumber()).contains(1L, 2L);
+    }
+
     @Test
     void returnsToFullSpeedAfterOverload() {
         cluster.submit(0, Collections.nCopies(8_000, bytes(4)));

@@ -19,7 +19,11 @@ import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Accept;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.Form;
+import io.synod.protocol.message.MembershipUpdate;
+import io.synod.protocol.message.RegisterLearner;
+import io.synod.role.Effects;
 import io.synod.runtime.setup.NodeSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -198,5 +202,46 @@ class LogFinderTests {
         assertThat(leftOut.node.failure()).isInstanceOf(IncompatibleNodeException.class).hasMessageContaining(
                 "log " + ended.logId() + ", which has ended: log " + present.logId() + " has taken over");
         assertThat(member.role().messages()).isEmpty();
+    }
+
+    /** The proposer hears no beacon of the new log, and its own datagrams name no log. */
+    @Test
+    void r2BelowLevelFourAProposerThatSendsTheMembersOfAnEndedLogIsToldOfTheNext() {
+        Memberships ended = log(Levels.LINKS, THREE, 10, null);
+        Memberships present = log(Levels.LINKS, ONE, 20, ended);
+        TestCluster.Host member = acceptor(0, present);
+        join(ended);
+
+        for (int i = 0; i < 3; i++) {
+            proposer.role().sendNextRound(member.name, new MembershipUpdate(ended));
+            beat(2 * BEAT_NANOS);
+        }
+
+        assertThat(proposer.node.memberships()).isEqualTo(present);
+    }
+
+    @Test
+    void r2ALearnerWhoseNodeHasJoinedThePresentLogIsToldThatTheLogInItsStoreHasEnded() {
+        Memberships ended = log(Levels.BOUND, THREE, 10, null);
+        Memberships present = log(Levels.BOUND, THREE, 20, ended);
+        TestCluster.Host member = acceptor(0, present);
+        List<LogId> told = new ArrayList<>();
+        RecordingRole learner = new RecordingRole(RoleType.LEARNER) {
+            @Override
+            public void onLogEnded(LogId log, Effects effects) {
+                told.add(log);
+            }
+        };
+        learner.onNextRound.add(effects -> effects.adopt(present));
+        cluster.start(NodeSettings.of(NodeType.LEARNER, 0, 300, TestCluster.CLUSTER, THREE, TestCluster.DATAGRAM_BYTES)
+                .withHeapBuffers(), List.of(learner));
+        cluster.settle();
+
+        for (int i = 0; i < 3; i++) {
+            learner.sendNextRound(member.name, new RegisterLearner(ended.logId(), 4, true));
+            beat(2 * BEAT_NANOS);
+        }
+
+        assertThat(told).contains(ended.logId());
     }
 }

@@ -8,6 +8,7 @@ import io.synod.simulation.option.ApplicationOptions;
 import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.option.DiskOptions;
 import io.synod.simulation.option.FaultOptions;
+import io.synod.simulation.option.HistoryOptions;
 import io.synod.simulation.option.KeepingOptions;
 import io.synod.simulation.option.LearnerFaultOptions;
 import io.synod.simulation.option.MemberOptions;
@@ -54,15 +55,18 @@ public final class CalmOptions {
      * what is trimmed.
      */
     public static Options ofOperations(ClusterLayout layout, int trimMin) {
-        Options changes = ofChanges(layout, 1 << 20, 1, 1);
-        ClusterOptions it = changes.cluster();
-        ClusterOptions cluster = new ClusterOptions(layout, it.quorums(), it.clients(), it.memory(),
+        return with(ofChanges(layout, 1 << 20, 1, 1), trimMin, KeepingOptions.ALL, HistoryOptions.NONE);
+    }
+
+    private static Options with(Options base, int trimMin, KeepingOptions keeping, HistoryOptions history) {
+        ClusterOptions it = base.cluster();
+        ClusterOptions cluster = new ClusterOptions(it.layout(), it.quorums(), it.clients(), it.memory(),
                 it.datagramBytesMax(), it.valueBytesMax(), it.heartbeatNanos(), it.sessionFloor(), it.sessionLimits(),
                 it.producers(), it.clientWindow(), it.valuesPerInstanceMax(), it.inFlightMax(), it.storedInstancesMax(),
                 it.learnerWindow(), it.trimQuorum(), trimMin, 0, it.allTrim(), it.trimSlack(), it.tight(),
-                it.learnerMemory(), it.excludeNanos(), it.snapshotInstances(), it.sealed(), it.keeping());
-        return new Options(changes.seed(), changes.mix(), changes.faultyNanos(), cluster, changes.network(),
-                changes.disk(), changes.faults(), changes.learnerFaults(), changes.load(), changes.members(),
+                it.learnerMemory(), it.excludeNanos(), it.snapshotInstances(), it.sealed(), keeping);
+        return new Options(base.seed(), base.mix(), base.faultyNanos(), cluster, base.network(),
+                base.disk(), base.faults(), new LearnerFaultOptions(0, 0, 0, 0, 0, history), base.load(), base.members(),
                 ApplicationOptions.NONE);
     }
 
@@ -70,6 +74,12 @@ public final class CalmOptions {
     public static Options ofSnapshots(ClusterLayout layout) {
         return of(layout, false, NETWORK, ProtocolLimits.ETHERNET_DATAGRAM_BYTES, 1_024, 0, 1, 1, 1 << 20, 1,
                 new MemberOptions(0, 1, 0, 1));
+    }
+
+    /** Returns options of a cluster whose learners keep a part of the log, and can cut it after every instance. */
+    public static Options ofKeeping(ClusterLayout layout, KeepingOptions keeping, HistoryOptions history) {
+        return with(of(layout, false, NETWORK, ProtocolLimits.ETHERNET_DATAGRAM_BYTES, 1_024, 0, 1, 1, 1 << 20, 1,
+                MemberOptions.NONE), 1, keeping, history);
     }
 
     /** Returns options of a cluster with one client, whose log is formed at a given protocol level. */

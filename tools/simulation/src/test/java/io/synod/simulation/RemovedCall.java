@@ -34,10 +34,7 @@ public final class RemovedCall implements AutoCloseable {
      */
     public RemovedCall(String caller, String method) throws IOException, ClassNotFoundException {
         this.caller = Class.forName(caller);
-        try (InputStream in =
-                Objects.requireNonNull(this.caller.getResourceAsStream(this.caller.getSimpleName() + ".class"))) {
-            original = in.readAllBytes();
-        }
+        this.original = codeOf(this.caller);
         ClassFile files = ClassFile.of(ClassFile.ClassHierarchyResolverOption
                 .of(ClassHierarchyResolver.ofClassLoading(this.caller.getClassLoader())));
         byte[] mutant = files.transformClass(files.parse(original),
@@ -52,7 +49,7 @@ public final class RemovedCall implements AutoCloseable {
         if (removed == 0) {
             throw new IllegalArgumentException(caller + " does not call " + method);
         }
-        define(mutant);
+        define(this.caller, mutant);
     }
 
     private static String nameOf(InvokeInstruction call) {
@@ -83,16 +80,22 @@ public final class RemovedCall implements AutoCloseable {
         };
     }
 
-    private void define(byte[] code) {
+    static byte[] codeOf(Class<?> type) throws IOException {
+        try (InputStream in = Objects.requireNonNull(type.getResourceAsStream(type.getSimpleName() + ".class"))) {
+            return in.readAllBytes();
+        }
+    }
+
+    static void define(Class<?> type, byte[] code) {
         try {
-            ByteBuddyAgent.install().redefineClasses(new ClassDefinition(caller, code));
+            ByteBuddyAgent.install().redefineClasses(new ClassDefinition(type, code));
         } catch (ClassNotFoundException | UnmodifiableClassException e) {
-            throw new IllegalStateException(caller + " cannot be redefined", e);
+            throw new IllegalStateException(type + " cannot be redefined", e);
         }
     }
 
     @Override
     public void close() {
-        define(original);
+        define(caller, original);
     }
 }

@@ -1,24 +1,13 @@
 package io.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.synod.simulation.cluster.Result;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.reference.SubmittedAppends.Verdict;
 import io.synod.simulation.world.FaultCounters;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,30 +130,5 @@ class SimulationTests {
     void otherSeedsGiveOtherTraces() {
         assertThat(Simulation.run(Options.draw(1, Mix.BROAD)).traceHash())
                 .isNotEqualTo(Simulation.run(Options.draw(2, Mix.BROAD)).traceHash());
-    }
-
-    @Test
-    @Tag("slow")
-    void seedsThatOnceFailedPass() throws IOException {
-        Map<String, Future<Result>> runs = new LinkedHashMap<>();
-        try (ExecutorService executor = Executors.newFixedThreadPool(SeedRunner.defaultThreads())) {
-            for (String line : lines("/seeds-that-once-failed.txt")) {
-                String[] words = line.split("\\s+", 3);
-                Options options = Options.draw(Long.parseLong(words[1]), Mix.valueOf(words[0]));
-                runs.put(line, executor.submit(() -> Simulation.run(options)));
-            }
-        }
-        assertAll(runs.entrySet().stream()
-                .map(run -> () -> assertThat(run.getValue().get().failure()).as(run.getKey()).isNull()));
-    }
-
-    private static List<String> lines(String resource) throws IOException {
-        try (BufferedReader reader = new BufferedReader(new InputStreamReader(
-                Objects.requireNonNull(SimulationTests.class.getResourceAsStream(resource), resource),
-                StandardCharsets.UTF_8))) {
-            return reader.lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .toList();
-        }
     }
 }

@@ -15,6 +15,7 @@ import io.synod.simulation.world.Host;
 import io.synod.simulation.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** A cluster to which happens what a test says. What the checkers find comes out of {@link #run}. */
 final class DirectedRun {
@@ -34,6 +35,14 @@ final class DirectedRun {
         long untilNanos = events.nowNanos() + nanos;
         while (events.step(untilNanos)) {
             // Each event happens as it is taken.
+        }
+    }
+
+    /** Runs up to the very event that makes a condition true, which must come within five seconds. */
+    void runUntil(BooleanSupplier condition) {
+        long untilNanos = events.nowNanos() + 5_000 * MILLIS;
+        while (!condition.getAsBoolean()) {
+            assertThat(events.step(untilNanos)).as("the awaited event comes").isTrue();
         }
     }
 
@@ -78,10 +87,7 @@ final class DirectedRun {
                 answer.add(String.valueOf(why.getMessage()));
             }
         });
-        long untilNanos = events.nowNanos() + 5_000 * MILLIS;
-        while (answer.isEmpty() && events.step(untilNanos)) {
-            // Each event happens as it is taken.
-        }
+        runUntil(() -> !answer.isEmpty());
         return answer.getFirst();
     }
 
