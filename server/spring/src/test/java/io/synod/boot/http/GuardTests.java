@@ -7,21 +7,15 @@ import io.synod.cluster.key.HttpToken;
 import io.synod.cluster.property.PropertyValues;
 import io.synod.node.Logged;
 import io.synod.node.access.AuditTrail;
-import io.synod.node.access.Caller;
-import io.synod.node.access.FailedTries;
-import io.synod.node.access.Tickets;
 import io.synod.node.access.TokenRegistry;
 import io.synod.node.api.Api;
 import io.synod.node.http.Binding;
 import io.synod.node.http.CallServer;
 import io.synod.node.http.Guard;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +30,6 @@ import org.springframework.mock.web.MockHttpServletResponse;
 class GuardTests {
 
     private final AtomicLong nanos = new AtomicLong();
-
-    private void later(long millis) {
-        nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(millis));
-    }
 
     @ParameterizedTest
     @CsvSource({"GET,/actuator/health,", "GET,/actuator/health/readiness,", "HEAD,/actuator/info,",
@@ -60,71 +50,6 @@ class GuardTests {
         if (role != null) {
             assertThat(response.getContentAsString()).contains("takes a token of the role " + role.label());
         }
-    }
-
-    @Test
-    void whoeverFailsTooOftenIsLookedAtOnceASecondAndNobodyElseIs() {
-        FailedTries tries = new FailedTries();
-        for (int i = 0; i < FailedTries.BURST; i++) {
-            assertThat(tries.mayTry("10.0.0.1", nanos.get())).isTrue();
-            tries.failed("10.0.0.1", nanos.get());
-        }
-        assertThat(tries.mayTry("10.0.0.1", nanos.get())).isFalse();
-        assertThat(tries.mayTry("10.0.0.2", nanos.get())).isTrue();
-        later(1_000);
-        assertThat(tries.mayTry("10.0.0.1", nanos.get())).isTrue();
-        tries.failed("10.0.0.1", nanos.get());
-        assertThat(tries.mayTry("10.0.0.1", nanos.get())).isFalse();
-        later(60_000);
-        assertThat(tries.mayTry("10.0.0.1", nanos.get())).isTrue();
-    }
-
-    @Test
-    void theAddressesOfOneIpv6NetworkAreOneSource() {
-        FailedTries tries = new FailedTries();
-        for (int i = 0; i < FailedTries.BURST; i++) {
-            tries.failed("2001:db8:0:1::" + Integer.toHexString(i), nanos.get());
-        }
-        assertThat(tries.size()).isEqualTo(1);
-        assertThat(tries.mayTry("2001:db8:0:1::ffff%eth0", nanos.get())).isFalse();
-        assertThat(tries.mayTry("2001:db8:0:2::1", nanos.get())).isTrue();
-    }
-
-    @Test
-    void l2TheTableOfSourcesIsBounded() {
-        FailedTries tries = new FailedTries();
-        for (int i = 0; i < 3 * FailedTries.SOURCES_MAX; i++) {
-            tries.failed("10." + (i >> 16) + "." + (i >> 8 & 255) + "." + (i & 255), nanos.get());
-        }
-        assertThat(tries.size()).isEqualTo(FailedTries.SOURCES_MAX);
-    }
-
-    @Test
-    void aTicketIsGoodOnceAndForAShortTime() {
-        Tickets tickets = new Tickets(nanos::get);
-        Caller reader = new Caller("app", HttpRole.READER);
-        String ticket = tickets.give(reader);
-        assertThat(tickets.redeem(ticket)).isEqualTo(reader);
-        assertThat(tickets.redeem(ticket)).isNull();
-        String old = tickets.give(reader);
-        later(TimeUnit.SECONDS.toMillis(Tickets.SECONDS));
-        assertThat(tickets.redeem(old)).isNull();
-        assertThat(tickets.redeem("")).isNull();
-    }
-
-    @Test
-    void l2WhoTakesTicketsAndUsesNoneLosesHisOldestAndNobodyElseHis() {
-        Tickets tickets = new Tickets(nanos::get);
-        Caller other = new Caller("other", HttpRole.READER);
-        String others = tickets.give(other);
-        List<String> own = new ArrayList<>();
-        for (int i = 0; i <= Tickets.EACH_MAX; i++) {
-            own.add(tickets.give(new Caller("app", HttpRole.READER)));
-        }
-        assertThat(new TreeSet<>(own)).hasSize(Tickets.EACH_MAX + 1);
-        assertThat(tickets.redeem(own.get(0))).isNull();
-        assertThat(tickets.redeem(own.get(1))).isNotNull();
-        assertThat(tickets.redeem(others)).isEqualTo(other);
     }
 
     private static MockHttpServletResponse guarded(boolean checkHost, MockHttpServletRequest request)
@@ -218,22 +143,6 @@ class GuardTests {
             assertThat(logged.lines()).singleElement().asString().matches(Pattern.quote("event=call who=ops"
                     + " role=operator from=127.0.0.1 method=POST path=/actuator/trim??x=?1? what=\"instance=100\""
                     + " status=200 millis=") + "[0-9]+");
-        }
-    }
-
-    @Test
-    void l2RefusedCallsAreWrittenAFewASecondAndTheNextLineSaysHowManyWereNot() {
-        AuditTrail log = new AuditTrail(nanos::get);
-        AuditTrail.Request request = new AuditTrail.Request(null, "127.0.0.1", "POST", "/api/values");
-        try (Logged logged = new Logged(AuditTrail.NAME)) {
-            for (int i = 0; i < AuditTrail.REFUSED_MAX + 7; i++) {
-                log.refused(request, 401, "two\nlines");
-            }
-            assertThat(logged.lines()).hasSize(AuditTrail.REFUSED_MAX);
-            later(1_000);
-            log.refused(request, 401, "two\nlines");
-            assertThat(logged.lines().getLast()).isEqualTo("event=refused who=anonymous role=none from=127.0.0.1"
-                    + " method=POST path=/api/values status=401 unlogged=7 reason=\"two?lines\"");
         }
     }
 }

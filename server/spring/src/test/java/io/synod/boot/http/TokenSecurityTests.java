@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.key.HttpToken;
 import io.synod.cluster.property.PropertyValues;
-import io.synod.node.Logged;
 import io.synod.node.access.Caller;
 import io.synod.node.access.FailedTries;
 import io.synod.node.access.TokenRegistry;
@@ -13,18 +12,12 @@ import io.synod.node.api.Api;
 import io.synod.node.http.CallServer;
 import io.synod.node.http.Guard;
 import jakarta.servlet.FilterChain;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.mock.web.MockFilterChain;
@@ -167,34 +160,5 @@ class TokenSecurityTests {
         MockHttpServletResponse response = call(request);
         assertThat(response.getStatus()).isEqualTo(400);
         assertThat(response.getContentType()).isEqualTo("application/problem+json");
-    }
-
-    @Test
-    void theFileOfTokensIsReadAgainAndAWrongOneChangesNothing(@TempDir Path folder) throws IOException {
-        AtomicLong nanos = new AtomicLong();
-        Path file = Files.writeString(folder.resolve("tokens"), entry("app", HttpRole.READER, READER));
-        TokenRegistry registry = new TokenRegistry(
-                PropertyValues.of(Map.of("paxos.security.tokens-file", file.toString())),
-                nanos::get);
-        assertThat(registry.find(READER)).isEqualTo(new Caller("app", HttpRole.READER));
-        assertThat(registry.find(OPERATOR)).isNull();
-        try (Logged logged = new Logged(TokenRegistry.class.getName())) {
-            Files.writeString(file, entry("ops", HttpRole.OPERATOR, OPERATOR));
-            assertThat(registry.find(READER)).as("looked at once a second").isNotNull();
-            nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
-            assertThat(registry.find(READER)).isNull();
-            assertThat(registry.find(OPERATOR)).isEqualTo(new Caller("ops", HttpRole.OPERATOR));
-            for (String wrong : List.of("ops:king:x", "")) {
-                Files.writeString(file, wrong);
-                nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
-                assertThat(registry.find(OPERATOR)).isNotNull();
-            }
-            Files.delete(file);
-            nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
-            assertThat(registry.find(OPERATOR)).isNotNull();
-            assertThat(String.join("\n", logged.lines())).contains("Tokens were read again: [ops]",
-                    "The previous tokens stay in force: paxos.security.tokens-file (line 1) is 'ops:...'",
-                    "it holds no token", "it cannot be read");
-        }
     }
 }

@@ -3,11 +3,14 @@ package io.synod.node.learner.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.synod.learner.output.Delivered;
+import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.node.policy.erasure.ErasureRecord.Gap;
 import io.synod.node.policy.erasure.ErasureSpan;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.storage.CheckedLines;
@@ -143,6 +146,121 @@ class KeptErasuresTests {
 
         assertThat(filled(record).gaps()).containsExactly(new Gap(0, 2));
         assertWhole(filled(record), 3, 9);
+    }
+
+    @Test
+    void e10ACheckFindsDamageThatNobodyHasRead() throws IOException {
+        KeptErasures record = filled(open(directory, 3));
+        assertThat(record.check()).isEqualTo(Files.size(file()));
+        Files.writeString(file(), Files.readString(file()).replace("user-2", "user-9"));
+
+        record.check();
+
+        assertThat(record.gaps()).containsExactly(new Gap(1, 2));
+        assertThat(CheckedLines.read(file()).isDamaged()).isFalse();
+    }
+
+    @Test
+    void e10ASpanBeyondTheStoreGivesWayToWhatIsDeliveredThere() throws IOException {
+        filled(open(directory, 3));
+        KeptErasures record = open(directory, 2);
+
+        record.delivered(LOG, 3, batch(erasure(9, 3)));
+        record.save();
+
+        assertThat(open(directory, 3).spans(2, 3, 9)).flatMap(ErasureSpan::erasures).containsExactly(erasure(9, 3));
+        assertThat(file()).content().doesNotContain("user-3");
+    }
+
+    @Test
+    void e10ASoundFileIsAppendedToAndADamagedOneIsWrittenAnew() throws IOException {
+        filled(open(directory, 1));
+        Path sameFile = Files.createLink(directory.resolve("link"), file());
+        KeptErasures record = filled(open(directory, 2));
+        assertThat(record.check()).isEqualTo(Files.size(file())).isEqualTo(Files.size(sameFile));
+
+        Files.writeString(file(), Files.readString(file()).strip());
+        filled(open(directory, 3));
+
+        assertWhole(open(directory, 3), 3, 9);
+    }
+
+    @Test
+    void e10ASkipAsksForTheErasuresThatItHasPassed() throws IOException {
+        KeptErasures record = filled(open(directory, 1));
+        AtomicInteger told = new AtomicInteger();
+        record.whenGap(told::incrementAndGet);
+
+        record.skipped(LOG, 9, 5);
+
+        assertThat(record.gaps()).containsExactly(new Gap(1, 5));
+        assertThat(told).hasValue(1);
+    }
+
+    @Test
+    void e10ASpanWithoutErasuresClosesItsGapForGood() throws IOException {
+        KeptErasures record = open(directory, 5);
+        record.add(new ErasureSpan(0, 4, 0, List.of()));
+        filled(record);
+
+        assertThat(open(directory, 5).gaps()).isEmpty();
+    }
+
+    @Test
+    void e11AFileOfAnEarlierLogCountsOnlyAsFarAsThatLogWasTakenOver() throws IOException {
+        filled(open(directory, 3));
+        Continuation twice = new Continuation(NEXT, 9, new Continuation(LOG, 2));
+
+        assertThat(new KeptErasures(directory, new LogId(3), twice, 9, 2).inherited(9)).containsExactly(erasure(3, 3));
+        assertThat(new KeptErasures(directory, NEXT, null, 9, 2).inherited(9)).as("an unrelated log").isEmpty();
+    }
+
+    @Test
+    void e11ARestoreInheritsTheLaterErasuresOfBothTheBackupAndTheStoreThatItReplaces(@TempDir Path backup)
+            throws IOException {
+        Files.createDirectory(backup.resolve("store"));
+        save(backup, span(1), span(3));
+        save(directory, span(2), span(4));
+        Continuation next = new Continuation(LOG, 2);
+
+        ErasureFile.carryOver(directory, null, backup, next);
+
+        KeptErasures restored = new KeptErasures(backup, LOG, next, 2, 2);
+        assertThat(restored.spans(0, 2, 9)).containsExactly(span(1), span(2));
+        assertThat(restored.inherited(9)).containsExactlyInAnyOrder(erasure(3, 3), erasure(4, 3));
+    }
+
+    @Test
+    void e11ANewLogInheritsTheErasuresThatOnlyTheStoredLogOrOnlyTheFileHas() throws Exception {
+        try (TableRig rig = new TableRig(directory.resolve("store"))) {
+            rig.append(5);
+            rig.table.rewrite(List.of(new Delivered(4, batch(erasure(4, 4)), List.of())));
+            // This snapshot cannot be understood, so it must not make the search skip anything.
+            rig.commit(new LogChange.SnapshotTaken(TableRig.snapshot(5), TableRig.MARK));
+            rig.restart();
+            KeptErasures record = new KeptErasures(directory, StoreRig.LOG, null, 9, 9);
+            record.add(span(1));
+            record.add(span(9));
+            record.save();
+
+            ErasureRecord continued =
+                    ErasureFile.continued(directory, rig.table, rig.loaded, new Continuation(StoreRig.LOG, 2));
+
+            assertThat(continued.inherited()).containsExactlyInAnyOrder(erasure(4, 3), erasure(9, 3));
+            assertThat(continued.gaps(0, 1)).isEmpty();
+        }
+    }
+
+    private static Bytes batch(LogEntry.Erasure erasure) {
+        return new EntryWriter(0).erasure(erasure).take();
+    }
+
+    private static void save(Path directory, ErasureSpan... spans) throws IOException {
+        KeptErasures record = open(directory, 9);
+        for (ErasureSpan span : spans) {
+            record.add(span);
+        }
+        record.save();
     }
 
     @Test
