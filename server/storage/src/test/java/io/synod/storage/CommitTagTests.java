@@ -2,6 +2,7 @@ package io.synod.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 class CommitTagTests {
@@ -13,5 +14,11 @@ class CommitTagTests {
         assertThat(TAG.numberOf(TAG.mark(12))).isEqualTo(12);
         assertThat(TAG.numberOf(new CommitTag(1, 2).mark(12))).isEqualTo(-1);
         assertThat(TAG.numberOf(new byte[3])).isEqualTo(-1);
+    }
+
+    @Test
+    void aMarkHasTheBytesThatEarlierReleasesHaveStored() {
+        assertThat(HexFormat.of().formatHex(TAG.mark(12)))
+                .isEqualTo("0102030405060708fffffffffffffffd000000000000000c4c8f2be36ed0c68c");
     }
 }

@@ -1,0 +1,134 @@
+package io.synod.node.learner.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
+
+import io.synod.learner.output.Delivered;
+import io.synod.learner.session.SessionTable;
+import io.synod.learner.setup.LearnerRules;
+import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
+import io.synod.protocol.LogId;
+import io.synod.protocol.SessionId;
+import io.synod.protocol.SessionLimits;
+import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.stream.KeyOriginal;
+import io.synod.runtime.thread.Scheduler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDB;
+
+/** An index that may lack a key gives no answer, since a retry under that key would be delivered again (rule U6). */
+class MissingKeysTests {
+
+    private static final int LAST = 10;
+    private static final SessionLimits TINY = new SessionLimits(1, 1, 2, 2);
+
+    private final DeliveredLog whole = new DeliveredLog(64, Long.MAX_VALUE);
+    private final DeliveredLog log = mock(DeliveredLog.class, delegatesTo(whole));
+    private volatile long damaged;
+
+    @TempDir
+    private Path directory;
+
+    /** Each instance after the first has one value, whose key is the instance's number. */
+    MissingKeysTests() {
+        RocksDB.loadLibrary();
+        whole.nameLog(new LogId(7));
+        SessionTable sessions = SessionTable.ofLog(SessionLimits.DEFAULT, new LearnerRules());
+        for (int instance = 1; instance <= LAST; instance++) {
+            EntryWriter writer = new EntryWriter(64);
+            if (instance == 1) {
+                writer.open(new LogEntry.OpenSession(0, 1, 1_000));
+            } else {
+                writer.keyedValue(new SessionId(1, 0), instance - 1L, Bytes.ofUtf8("k" + instance), Bytes.ofUtf8("v"));
+            }
+            Bytes batch = writer.take();
+            whole.append(new Delivered(instance, batch, sessions.apply(instance, batch)));
+        }
+        doAnswer(call -> {
+            long instance = call.getArgument(0, Long.class);
+            if (instance == damaged) {
+                throw new RecordDamagedException(instance, "a checksum differs", new IOException());
+            }
+            return whole.unmasked(instance);
+        }).when(log).unmasked(anyLong());
+    }
+
+    private KeyIndex open() {
+        return new KeyIndex(log, IndexRig.index(whole, null), directory, IndexEngine.Opener.ROCKS, Duration.ofDays(1),
+                Scheduler.SYSTEM);
+    }
+
+    private static @Nullable List<Long> found(KeyIndex index, SessionLimits limits) throws InterruptedException {
+        assertThat(index.await(LAST, Duration.ofSeconds(20))).isTrue();
+        Map<Digest, KeyOriginal> found = index.find(
+                IntStream.rangeClosed(2, LAST).mapToObj(at -> Digest.of(Bytes.ofUtf8("k" + at))).toList(), LAST,
+                limits);
+        return found == null ? null : found.values().stream().map(KeyOriginal::instance).sorted().toList();
+    }
+
+    @Test
+    void aHoleKeepsTheIndexSilentUntilItIsHealed() throws InterruptedException {
+        damaged = 4;
+        try (KeyIndex index = open()) {
+            assertThat(found(index, TINY)).isNull();
+
+            damaged = 0;
+
+            await().untilAsserted(() -> assertThat(found(index, TINY)).contains(3L, 4L, 5L));
+        }
+    }
+
+    @Test
+    void aHoleAtTheFirstInstanceCountsToo() throws InterruptedException {
+        damaged = 1;
+        try (KeyIndex index = open()) {
+            assertThat(found(index, TINY)).isNull();
+        }
+    }
+
+    @Test
+    void anOriginalThatCannotBeReadIsNotTakenForAbsent() throws InterruptedException {
+        try (KeyIndex index = open()) {
+            assertThat(found(index, TINY)).contains(4L);
+
+            damaged = 4;
+
+            assertThat(found(index, TINY)).isNull();
+        }
+    }
+
+    @Test
+    void onlyAnUnbrokenBeginningWithoutKeysIsPassedOver() throws InterruptedException {
+        damaged = 1;
+        try (KeyIndex index = open()) {
+            index.onKeyless(1);
+            index.onKeyless(5);
+
+            assertThat(found(index, TINY)).startsWith(2L, 3L);
+        }
+    }
+
+    @Test
+    void eitherLimitOfTheLogsTableEndangersAKeyFromHalfwayOn() throws InterruptedException {
+        try (KeyIndex index = open()) {
+            assertThat(found(index, new SessionLimits(1, 1, 12, 1_000))).containsExactly(2L, 3L);
+            assertThat(found(index, new SessionLimits(1, 1, 1_000, 12))).containsExactly(2L, 3L, 4L);
+        }
+    }
+}
