@@ -144,7 +144,8 @@ final class Eraser implements AutoCloseable {
         ErasureWalk.Horizon horizon = walk.horizon();
         long last = horizon.instance();
         if (store.stored() < last && !store.flush(FLUSH_MAX)) {
-            throw new IOException("the store " + (store.failure() == null ? "hangs" : "has failed: " + store.failure()));
+            throw new IOException(
+                    "the store " + (store.failure() == null ? "hangs" : "has failed: " + store.failure()));
         }
         Erasures erasures = unfinished.upTo(last);
         ErasurePass pass = new ErasurePass(erasures, last, horizon.buffered());

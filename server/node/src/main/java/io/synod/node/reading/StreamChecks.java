@@ -53,7 +53,6 @@ public final class StreamChecks {
     /** A new cluster gets its first instance as soon as a proposer leads. */
     private static final long BEGIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-
     private final DeliveredLog log;
     private final StreamIndex index;
     private final KeyLookup keys;

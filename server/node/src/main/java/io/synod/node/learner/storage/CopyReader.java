@@ -70,7 +70,8 @@ public final class CopyReader implements AutoCloseable {
         Path store = Stream.of(directory.resolve(BackupLayout.LEARNER).resolve(BackupLayout.STORE),
                 directory.resolve(BackupLayout.STORE), directory)
                 .filter(one -> Files.exists(one.resolve(BackupLayout.IDENTITY_FILE))
-                        || Files.isRegularFile(one.resolve(DAMAGED))).findFirst()
+                        || Files.isRegularFile(one.resolve(DAMAGED)))
+                .findFirst()
                 .orElseThrow(() -> new IOException(directory + " is neither a backup nor a learner's data directory"));
         if (!Files.notExists(store.resolve("doubted"))) {
             throw new IOException("the learner of " + directory + " has stopped because its log may be wrong");

@@ -146,7 +146,8 @@ public final class StoreCopies implements AutoCloseable {
     public synchronized void retire(CopyReader remnant) throws IOException {
         remnant.close();
         if (remnant.hasOtherInstances()) {
-            setAside(data, remnant.directory(), "it may have instances of a former log that this log did not take over");
+            setAside(data, remnant.directory(),
+                    "it may have instances of a former log that this log did not take over");
         } else {
             if (StoreFiles.exists(remnant.directory())) {
                 StoreFiles.deleteTree(data.resolve(PARTIAL));

@@ -443,7 +443,8 @@ class DurableLearnerStoreTests {
             StoreRig.flipBit(flipped.resolve(directory().relativize(file).toString()), part * Files.size(file) / 10);
             try (StoreRig rig = StoreRig.open(flipped);
                     CopyReader remnant =
-                            CopyReader.open(StoreCopies.remnantsIn(flipped).getFirst(), LogEngine.ROCKS, StoreRig.LOG, null)) {
+                            CopyReader.open(StoreCopies.remnantsIn(flipped).getFirst(), LogEngine.ROCKS, StoreRig.LOG,
+                                    null)) {
                 assertThat(delivered).filteredOn(one -> !one.equals(remnant.read(one.instance()))).hasSizeBetween(1, 9);
                 assertThat(rig.state.position()).isEqualTo(remnant.holding().holes().first() - 1);
             }
