@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 /** A value stays hidden for as long as the store may have it (rules E6, E11 and E12). */
 class UnfinishedErasuresTests {
 
-    private final UnfinishedErasures erasures = new UnfinishedErasures(Map.of(5L, batch("ann", 5)), Erasures::new, new Waiters());
+    private final UnfinishedErasures erasures =
+            new UnfinishedErasures(Map.of(5L, batch("ann", 5)), Erasures::new, new Waiters());
 
     private static LogEntry.Erasure erasure(String stream, long before) {
         return new LogEntry.Erasure(Bytes.ofUtf8(stream), LogPosition.atStartOf(before));
