@@ -8,7 +8,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,33 +21,10 @@ public final class CommitMarks {
     /** Larger sorted files are skipped: they hold instances, which may be too many to read twice at a start. */
     private static final long SORTED_BYTES_MAX = 1 << 20;
 
+    private record Mark(long commit, long offset) {}
+
     /** The marks in one file, in the order in which they stand there. */
-    private static final class InFile {
-        private final Path file;
-        private long[] numbers = new long[64];
-        private long[] offsets = new long[64];
-        private int count;
-        private long length;
-
-        private InFile(Path file) {
-            this.file = file;
-        }
-
-        private void addAll(CommitTag tag, byte[] bytes, int end, long offset) {
-            for (int i = tag.next(bytes, 0, end); i >= 0; i = tag.next(bytes, i + 1, end)) {
-                add(tag.numberAt(bytes, i), offset + i);
-            }
-        }
-
-        private void add(long number, long offset) {
-            if (count == numbers.length) {
-                numbers = Arrays.copyOf(numbers, 2 * count);
-                offsets = Arrays.copyOf(offsets, 2 * count);
-            }
-            numbers[count] = number;
-            offsets[count++] = offset;
-        }
-    }
+    private record InFile(Path file, List<Mark> marks, long length) {}
 
     private final List<InFile> files = new ArrayList<>();
 
@@ -67,14 +43,12 @@ public final class CommitMarks {
         CommitMarks marks = new CommitMarks();
         byte[] block = new byte[EngineFiles.BLOCK_BYTES];
         for (Path path : paths) {
-            InFile inFile = new InFile(path);
             try (InputStream in = Files.newInputStream(path)) {
-                read(in, block, tag, inFile);
+                marks.files.add(read(path, in, block, tag));
             } catch (NoSuchFileException ignored) {
                 // Only the engine writes here, and it is not open yet, so no file may vanish.
                 throw new IOException(path + " vanished while it was looked at");
             }
-            marks.files.add(inFile);
         }
         return marks;
     }
@@ -83,35 +57,38 @@ public final class CommitMarks {
         return file.isRegularFile() && (path.toString().endsWith(".log") || file.size() <= SORTED_BYTES_MAX);
     }
 
-    private static void read(InputStream in, byte[] block, CommitTag tag, InFile found) throws IOException {
+    private static InFile read(Path path, InputStream in, byte[] block, CommitTag tag) throws IOException {
+        List<Mark> found = new ArrayList<>();
+        long length = 0;
         // A mark may lie across the border of two blocks, so the bytes on both sides are joined here.
         byte[] border = new byte[2 * PART_BYTES];
-        for (int end; (end = in.readNBytes(block, 0, block.length)) > 0; found.length += end) {
-            for (int header : found.length == 0 ? List.<Integer>of() : HEADER_BYTES) {
+        for (int end; (end = in.readNBytes(block, 0, block.length)) > 0; length += end) {
+            for (int header : length == 0 ? List.<Integer>of() : HEADER_BYTES) {
                 int after = Math.clamp(end - header, 0, PART_BYTES);
                 System.arraycopy(block, header, border, PART_BYTES, after);
-                found.addAll(tag, border, PART_BYTES + after, found.length - PART_BYTES);
+                addAll(found, tag, border, PART_BYTES + after, length - PART_BYTES);
             }
-            found.addAll(tag, block, end, found.length);
+            addAll(found, tag, block, end, length);
             System.arraycopy(block, block.length - PART_BYTES, border, 0, PART_BYTES);
+        }
+        return new InFile(path, found, length);
+    }
+
+    private static void addAll(List<Mark> found, CommitTag tag, byte[] bytes, int end, long offset) {
+        for (int i = tag.next(bytes, 0, end); i >= 0; i = tag.next(bytes, i + 1, end)) {
+            found.add(new Mark(tag.numberAt(bytes, i), offset + i));
         }
     }
 
     /** Returns the commits that the write-ahead logs have, in rising order. A reused log also has outdated commits. */
     long[] logged() {
         return files.stream().filter(inFile -> inFile.file.toString().endsWith(".log"))
-                .flatMapToLong(inFile -> Arrays.stream(inFile.numbers, 0, inFile.count)).sorted().toArray();
+                .flatMap(inFile -> inFile.marks.stream()).mapToLong(Mark::commit).sorted().toArray();
     }
 
     /** Returns the highest commit number; 0 if there is no mark. */
     public long highest() {
-        long highest = 0;
-        for (InFile inFile : files) {
-            for (int i = 0; i < inFile.count; i++) {
-                highest = Math.max(highest, inFile.numbers[i]);
-            }
-        }
-        return highest;
+        return files.stream().flatMap(inFile -> inFile.marks.stream()).mapToLong(Mark::commit).max().orElse(0);
     }
 
     /**
@@ -124,12 +101,12 @@ public final class CommitMarks {
         String behind = "";
         for (InFile inFile : files) {
             long before = 0;
-            for (int i = 0; i < inFile.count; i++) {
-                if (inFile.numbers[i] == lastRead) {
-                    before = inFile.offsets[i];
+            for (int i = 0; i < inFile.marks.size(); i++) {
+                if (inFile.marks.get(i).commit == lastRead) {
+                    before = inFile.marks.get(i).offset;
                     behind = inFile.file + ", behind offset " + before + ", or in ";
-                } else if (inFile.numbers[i] > lastRead) {
-                    long end = i + 1 < inFile.count ? inFile.offsets[i + 1] : inFile.length;
+                } else if (inFile.marks.get(i).commit > lastRead) {
+                    long end = i + 1 < inFile.marks.size() ? inFile.marks.get(i + 1).offset : inFile.length;
                     return inFile.file + ", between offset " + before + " and offset " + end;
                 }
             }

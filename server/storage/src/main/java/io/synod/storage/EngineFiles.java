@@ -237,12 +237,7 @@ public final class EngineFiles {
      * names only the MANIFEST.
      */
     static @Nullable Path unreadableSortedFile(Path directory) throws IOException {
-        for (Path file : files(directory, ".sst")) {
-            if (!isOpenable(file)) {
-                return file;
-            }
-        }
-        return null;
+        return files(directory, ".sst").stream().filter(file -> !isOpenable(file)).findFirst().orElse(null);
     }
 
     /** Returns whether RocksDB can open an SST file. Single blocks of the file may still be damaged. */

@@ -3,12 +3,10 @@ package io.synod.storage;
 import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.RocksDB;
 
@@ -107,13 +105,9 @@ public record EngineVersion(int major, int minor) {
      * @throws StoreUnusableException if a later version opened the engine last
      */
     void requireNoLaterWriter(Path directory, String failure) throws IOException {
-        Path options;
-        try (Stream<Path> files = Files.list(directory)) {
-            options = files.filter(file -> file.getFileName().toString().matches("OPTIONS-\\d+"))
-                    .max(Comparator.comparingInt((Path file) -> file.toString().length())
-                            .thenComparing(Comparator.naturalOrder()))
-                    .orElse(null);
-        }
+        Path options = EngineFiles.files(directory, "").stream()
+                .filter(file -> file.getFileName().toString().matches("OPTIONS-\\d+"))
+                .max(Comparator.comparingLong(EngineFiles::numberOf)).orElse(null);
         Matcher noted = WRITER.matcher(options == null ? "" : StoreFiles.read(options));
         if (noted.find()) {
             var writer = new EngineVersion(Integer.parseInt(noted.group(1)), Integer.parseInt(noted.group(2)));

@@ -53,7 +53,7 @@ public final class FilePurge {
     private final List<ColumnFamilyHandle> families;
     private final boolean reusesLogs;
     private final SortedFiles sortedFiles;
-    private final LongSupplier freeBytes;
+    private volatile LongSupplier freeBytes;
     private final CompactRangeOptions merging = new CompactRangeOptions().setExclusiveManualCompaction(false);
     private final CompactRangeOptions joining = new CompactRangeOptions().setExclusiveManualCompaction(false)
             .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForce);
@@ -61,13 +61,13 @@ public final class FilePurge {
     private long rewrittenBytes;
 
     FilePurge(RocksDB db, Path directory, List<ColumnFamilyHandle> families, boolean reusesLogs,
-            SortedFiles sortedFiles, LongSupplier freeBytes) {
+            SortedFiles sortedFiles) {
         this.db = db;
         this.directory = directory;
         this.families = families;
         this.reusesLogs = reusesLogs;
         this.sortedFiles = sortedFiles;
-        this.freeBytes = freeBytes;
+        this.freeBytes = directory.toFile()::getUsableSpace;
         // A compaction can be canceled only if its options had the flag when it began.
         cancelCompactions(false);
     }
@@ -339,6 +339,11 @@ public final class FilePurge {
                 }
             }
         }
+    }
+
+    /** Replaces the source of the disk's free bytes. Tests substitute a full disk. */
+    public void measureRoomBy(LongSupplier source) {
+        freeBytes = source;
     }
 
     void requireRoom(long bytes) throws IOException, InterruptedException {

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -46,7 +45,6 @@ public final class MendableEngine implements AutoCloseable {
     private final AtomicReference<String> failedCompaction = new AtomicReference<>("");
     /** The engine is null after an opening has failed. The next use tries again. */
     private volatile @Nullable RocksEngine current;
-    private volatile LongSupplier freeBytes;
     private volatile boolean isStopped;
     /** After a failed commit, a reopening would hide that the disk's contents are unknown (rule S2). */
     private volatile boolean mayReopen;
@@ -55,7 +53,6 @@ public final class MendableEngine implements AutoCloseable {
         this.opening = opening;
         this.purpose = purpose;
         mayReopen = purpose == Purpose.USE;
-        freeBytes = opening.directory().toFile()::getUsableSpace;
         RocksEngine engine = opening.open(purpose);
         try {
             state = new StateCopy(engine);
@@ -63,7 +60,6 @@ public final class MendableEngine implements AutoCloseable {
             engine.close();
             throw e;
         }
-        engine.measureRoomBy(() -> freeBytes.getAsLong());
         current = engine;
     }
 
@@ -284,7 +280,6 @@ public final class MendableEngine implements AutoCloseable {
             engine.close();
             throw e;
         }
-        engine.measureRoomBy(() -> freeBytes.getAsLong());
         current = engine;
         if (isStopped) {
             engine.purge().stop();
@@ -298,11 +293,6 @@ public final class MendableEngine implements AutoCloseable {
         if (engine != null) {
             engine.purge().stop();
         }
-    }
-
-    /** Replaces the source of the disk's free bytes. Tests substitute a full disk. */
-    public void measureRoomBy(LongSupplier source) {
-        freeBytes = source;
     }
 
     @Override

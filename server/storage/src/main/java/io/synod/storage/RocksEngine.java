@@ -14,7 +14,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
@@ -116,7 +115,6 @@ public final class RocksEngine implements AutoCloseable {
     /** The watch is null if RocksDB itself stops after a failed flush. */
     private @Nullable FlushWatch flushWatch;
     private long begun;
-    private volatile LongSupplier freeBytes;
 
     private RocksEngine(Path directory, StoreIdentity identity, Purpose purpose, Checks checks, Sizes sizes,
             List<byte[]> names) throws RocksDBException, IOException {
@@ -176,8 +174,7 @@ public final class RocksEngine implements AutoCloseable {
         rotation = options.recycleLogFileNum() > 0
                 ? new LogRotation(new LogGrowth(directory)::hasGrown, () -> LogRotation.isHarmless(db, directory))
                 : null;
-        freeBytes = directory.toFile()::getUsableSpace;
-        purge = new FilePurge(db, directory, families, rotation != null, sortedFiles, () -> freeBytes.getAsLong());
+        purge = new FilePurge(db, directory, families, rotation != null, sortedFiles);
     }
 
     private static byte[] name(String name) {
@@ -343,11 +340,6 @@ public final class RocksEngine implements AutoCloseable {
     /** Returns what removes dead records from this engine's files. */
     public FilePurge purge() {
         return purge;
-    }
-
-    /** Replaces the source from which a purge learns the disk's free bytes. Tests substitute a full disk. */
-    public void measureRoomBy(LongSupplier source) {
-        freeBytes = source;
     }
 
     /** Returns a column family. Index 0 is the family of the state records. */

@@ -12,6 +12,7 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.membership.Continuation;
+import io.synod.storage.ListedFile;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -82,10 +83,10 @@ public final class CopyCheck {
 
     /** Reads the instances of the chosen files, and those that no file has, so that a gap is always found. */
     private static void readInstances(LogTable table, LogTable.Loaded loaded, InstanceRanges holes,
-            List<LogFile> files, Choice choice) throws IOException {
+            List<ListedFile> files, Choice choice) throws IOException {
         long covered = loaded.first() - 1;
         long read = covered;
-        for (LogFile file : files) {
+        for (ListedFile file : files) {
             long last = Math.min(file.last(), loaded.last());
             readRange(table, holes, covered + 1, Math.min(file.first() - 1, last));
             covered = Math.max(covered, last);

@@ -86,7 +86,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private final StoredRecords records = new StoredRecords(damage);
     private final StoreHealing healing;
     private final StoreErasures erasures;
-    private volatile NavigableMap<Long, Bytes> unfinished = Collections.emptyNavigableMap();
+    private NavigableMap<Long, Bytes> unfinished = Collections.emptyNavigableMap();
 
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private volatile CompletableFuture<Boolean> nextCommit = new CompletableFuture<>();
@@ -96,7 +96,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private @Nullable StoreDirectory directory;
     private @Nullable LogTable table;
     private @Nullable StoreNotes notes;
-    private volatile @Nullable StoreReports reports;
+    private @Nullable StoreReports reports;
     private volatile boolean idle;
     private volatile boolean ending;
     private volatile @Nullable String failure;
@@ -135,7 +135,7 @@ public final class DurableLearnerStore implements LearnerStore {
         this.scheduler = scheduler;
         this.pacing = pacing;
         StoreWork work = new StoreWork(records, change -> hand(change, 0), ended, scheduler);
-        erasures = new StoreErasures(path, work);
+        erasures = new StoreErasures(path, records, work);
         healing = new StoreHealing(work, damage, this::extent);
         thread = scheduler.newThread("paxos-learner-storage", this::run);
     }
@@ -464,7 +464,7 @@ public final class DurableLearnerStore implements LearnerStore {
         Files.createDirectories(target);
         // The store's own note may lag, or may already lack a hole that is filled during the copy.
         StoreDamage before = damage.get();
-        records.copyTo(target.resolve(opened.engine().getFileName()));
+        records.use(engine -> engine.copyTo(target.resolve(opened.engine().getFileName())));
         opened.copyNotesTo(target);
         StoreDamage after = damage.get();
         StoreNotes.note(target, before == null ? after : before.with(StoreDamage.holesOf(after)));

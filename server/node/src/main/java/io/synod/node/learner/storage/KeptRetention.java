@@ -1,5 +1,6 @@
 package io.synod.node.learner.storage;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.Learner;
 import io.synod.learner.setup.StoreDamage;
@@ -42,8 +43,8 @@ public final class KeptRetention {
 
         /**
          * Returns what the learner begins with.
-         * @param log what the stored log says
          *
+         * @param log what the stored log says
          * @param hasStreams whether the stored log is known to have streams
          */
         public RetentionNote note(LearnerRetention.Settings settings, LogRetention log, boolean hasStreams) {
@@ -73,6 +74,7 @@ public final class KeptRetention {
 
     private record Order(LogEntry.RetentionChange change, CompletableFuture<Boolean> isDecided) {}
 
+    @GuardedBy("this")
     private final LearnerRetention machine;
     private final Storage storage;
     private final Learner learner;
@@ -80,11 +82,17 @@ public final class KeptRetention {
     private final long snapshotAtStart;
 
     private volatile View view;
+    @GuardedBy("this")
     private RetentionNote noted;
+    @GuardedBy("this")
     private @Nullable Order order;
+    @GuardedBy("this")
     private @Nullable ScheduledThread writer;
+    @GuardedBy("this")
     private boolean isWriting;
+    @GuardedBy("this")
     private boolean isLowered;
+    @GuardedBy("this")
     private boolean isStopped;
 
     /** Call this before the learner starts. */
@@ -159,6 +167,7 @@ public final class KeptRetention {
         }
     }
 
+    @GuardedBy("this")
     private void apply(LogRetention log) {
         View before = view;
         view = viewOf(machine, log);
@@ -178,6 +187,7 @@ public final class KeptRetention {
         }
     }
 
+    @GuardedBy("this")
     private void request() {
         learner.requestRetention(order != null ? order.change : machine.wanted());
     }

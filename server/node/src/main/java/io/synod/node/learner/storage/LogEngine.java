@@ -1,5 +1,6 @@
 package io.synod.node.learner.storage;
 
+import io.synod.storage.ListedFile;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
@@ -28,8 +29,8 @@ public interface LogEngine {
         }
 
         @Override
-        public List<LogFile> files(Path directory, StoreIdentity identity) throws IOException {
-            return LogFile.ofRocks(directory, identity);
+        public List<ListedFile> files(Path directory, StoreIdentity identity) throws IOException {
+            return RocksLogTable.files(directory, identity);
         }
 
         @Override
@@ -51,7 +52,7 @@ public interface LogEngine {
      * Lists the files of a table that nobody uses, in the order of their first instances. Each backup checks the
      * instances that no listed file has.
      */
-    default List<LogFile> files(Path directory, StoreIdentity identity) throws IOException {
+    default List<ListedFile> files(Path directory, StoreIdentity identity) throws IOException {
         return List.of();
     }
 

@@ -6,6 +6,7 @@ import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.protocol.InstanceRanges;
 import io.synod.storage.FileCheck;
+import io.synod.storage.ListedFile;
 import io.synod.storage.MendableEngine;
 import io.synod.storage.RecordReader;
 import io.synod.storage.RocksEngine;
@@ -13,6 +14,7 @@ import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -78,6 +80,14 @@ final class RocksLogTable implements LogTable {
     static RocksLogTable openToRead(Path directory, StoreIdentity identity) throws IOException {
         return new RocksLogTable(MendableEngine.openToRead(directory, identity, LOG_FAMILY, SNAPSHOTS_FAMILY),
                 new DroppedFiles(directory));
+    }
+
+    /** Implements {@link LogEngine#files}. */
+    static List<ListedFile> files(Path directory, StoreIdentity identity) throws IOException {
+        try (MendableEngine engine = MendableEngine.openToRead(directory, identity, LOG_FAMILY)) {
+            return engine.use("cannot list its files", open -> ListedFile.of(open, LOG)).stream()
+                    .sorted(Comparator.comparingLong(ListedFile::first)).toList();
+        }
     }
 
     /** Implements {@link LogEngine#requireWhole}. */
@@ -212,8 +222,8 @@ final class RocksLogTable implements LogTable {
     }
 
     /** Replaces the source from which a purge learns the disk's free bytes. Tests substitute a full disk. */
-    void measureRoomBy(LongSupplier freeBytes) {
-        engine.measureRoomBy(freeBytes);
+    void measureRoomBy(LongSupplier freeBytes) throws IOException {
+        engine.run("is not open", open -> open.purge().measureRoomBy(freeBytes));
     }
 
     @Override

@@ -11,19 +11,9 @@ import java.util.List;
  * Rewrites and purges a durable store on the eraser's thread, in step with the commits of the store's thread. Only the
  * notes of erasures go through those commits.
  */
-final class StoreErasures {
+record StoreErasures(Path path, StoredRecords records, StoreWork work) {
 
     private static final Logger log = Logger.of(StoreErasures.class);
-    private final Path path;
-    private final StoredRecords records;
-    private final StoreWork work;
-
-    StoreErasures(Path path, StoreWork work) {
-        this.path = path;
-        this.records = work.records();
-        this.work = work;
-    }
-
     void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
         if (instances.isEmpty()) {
             return;

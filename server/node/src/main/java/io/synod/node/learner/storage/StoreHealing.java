@@ -135,7 +135,7 @@ public final class StoreHealing {
     }
 
     /** See {@link LogTable#reviewDroppedFiles}. It may run beside an erasure. */
-    public void reviewDroppedFiles(List<DroppedFiles.Folder> spent) throws IOException, InterruptedException {
+    public void reviewDroppedFiles(List<DroppedFiles.Folder> spent) throws IOException {
         records.use(engine -> engine.reviewDroppedFiles(spent));
     }
 

@@ -68,10 +68,7 @@ final class StoreNotes {
 
     /** Notes the damage in the folder of a store; null for none. */
     static void note(Path store, @Nullable StoreDamage damage) throws IOException {
-        write(store.resolve(UNREADABLE), damage);
-    }
-
-    private static void write(Path file, @Nullable StoreDamage damage) throws IOException {
+        Path file = store.resolve(UNREADABLE);
         if (damage == null) {
             StoreFiles.delete(file);
         } else {
@@ -137,7 +134,7 @@ final class StoreNotes {
     void update(@Nullable StoreDamage damage, @Nullable SuspectLog why) {
         try {
             if (!Objects.equals(damage, damageNoted)) {
-                write(unreadable, damage);
+                note(StoreFiles.parentOf(unreadable), damage);
             }
             damageNoted = damage;
             if (why != null && !why.equals(suspectNoted)) {

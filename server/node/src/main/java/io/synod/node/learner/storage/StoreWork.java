@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  */
 record StoreWork(StoredRecords records, Consumer<LogChange> hand, CompletableFuture<?> ended, Scheduler scheduler) {
 
-    void change(StoredRecords.EngineUser user) throws IOException, InterruptedException {
+    void change(StoredRecords.EngineUser<InterruptedException> user) throws IOException, InterruptedException {
         requireCommitting();
         records.use(user);
     }

@@ -11,12 +11,12 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.storage.ResourceExhaustedException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,17 +25,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredRecords {
 
-    private interface RecordReader {
-        byte[] read(LogTable engine) throws IOException;
-    }
-
     /** Works on the engine, which stays open meanwhile. */
     @FunctionalInterface
-    interface EngineUser {
-        void use(LogTable engine) throws IOException, InterruptedException;
+    interface EngineUser<E extends Exception> {
+        void use(LogTable engine) throws IOException, E;
     }
 
-    private static final byte[] NOTHING = {};
+    private interface RecordReader {
+        byte[] read(LogTable engine, long instance) throws IOException;
+    }
 
     /** Readers hold the read lock while they use the engine, and the engine is closed under the write lock. */
     private final ReentrantReadWriteLock engineUse = new ReentrantReadWriteLock();
@@ -44,7 +42,6 @@ final class StoredRecords {
     private volatile @Nullable LogTable table;
     /** Has the instances that were handed over and are not durable yet; null until the first one is handed over. */
     private volatile @Nullable RecordWindow pending;
-    private volatile boolean closed;
     private volatile long first = 1;
     private volatile long stored;
     /** The instances of durable snapshots. A commit replaces the whole set, so that no reader sees half of a commit. */
@@ -58,7 +55,6 @@ final class StoredRecords {
     /** Sets the engine to read from. */
     void open(LogTable engine) {
         table = engine;
-        closed = false;
     }
 
     /** Sets the range and the snapshots that were found when the store was loaded. */
@@ -124,7 +120,7 @@ final class StoredRecords {
         }
         try {
             Delivered delivered = load(instance);
-            if (delivered == null && !closed) {
+            if (delivered == null && table != null) {
                 throw new IOException("it is missing in the log");
             }
             return delivered;
@@ -147,12 +143,7 @@ final class StoredRecords {
      */
     @Nullable
     Delivered load(long instance) throws IOException {
-        byte[] record = record(engine -> engine.read(instance));
-        try {
-            return record.length == 0 ? null : LogRecords.read(instance, record);
-        } catch (IllegalArgumentException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        return decoded(instance, LogTable::read, LogRecords::read);
     }
 
     /**
@@ -192,20 +183,19 @@ final class StoredRecords {
      */
     @Nullable
     LearnerSnapshot loadSnapshot(long instance) throws IOException {
-        byte[] record = record(engine -> engine.readSnapshot(instance));
-        try {
-            return record.length == 0 ? null : LogRecords.snapshot(instance, record);
-        } catch (IllegalArgumentException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+        return decoded(instance, LogTable::readSnapshot, LogRecords::snapshot);
     }
 
     /** Reads from the engine, unless it is closed. */
-    private byte[] record(RecordReader reader) throws IOException {
+    private <T> @Nullable T decoded(long instance, RecordReader reader, BiFunction<Long, byte[], T> decoder)
+            throws IOException {
         engineUse.readLock().lock();
         try {
             LogTable engine = table;
-            return engine == null || closed ? NOTHING : reader.read(engine);
+            byte[] record = engine == null ? new byte[0] : reader.read(engine, instance);
+            return record.length == 0 ? null : decoder.apply(instance, record);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
         } finally {
             engineUse.readLock().unlock();
         }
@@ -219,25 +209,15 @@ final class StoredRecords {
         }
     }
 
-    /**
-     * Copies the durable state.
-     *
-     * @param directory the target directory, which this method creates
-     */
-    void copyTo(Path directory) throws IOException {
+    /** Runs a copy, a check, a rewrite or a purge, which {@link #stopErasing} ends. */
+    <E extends Exception> void use(EngineUser<E> user) throws IOException, E {
         engineUse.readLock().lock();
         try {
-            openEngine().copyTo(directory);
-        } finally {
-            engineUse.readLock().unlock();
-        }
-    }
-
-    /** Runs a check, a rewrite or a purge, which {@link #stopErasing} ends. */
-    void use(EngineUser user) throws IOException, InterruptedException {
-        engineUse.readLock().lock();
-        try {
-            user.use(openEngine());
+            LogTable engine = table;
+            if (engine == null) {
+                throw new IOException("the store is closed");
+            }
+            user.use(engine);
         } finally {
             engineUse.readLock().unlock();
         }
@@ -256,14 +236,6 @@ final class StoredRecords {
         return engine == null ? List.of() : engine.droppedFiles();
     }
 
-    private LogTable openEngine() throws IOException {
-        LogTable engine = table;
-        if (engine == null || closed) {
-            throw new IOException("the store is closed");
-        }
-        return engine;
-    }
-
     /**
      * Releases the window, and closes the engine once no reader uses it. Later reads find nothing in the engine.
      *
@@ -277,7 +249,6 @@ final class StoredRecords {
         }
         engineUse.writeLock().lock();
         try {
-            closed = true;
             LogTable engine = table;
             table = null;
             if (engine != null) {

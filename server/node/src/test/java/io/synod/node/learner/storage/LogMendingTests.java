@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.node.Logged;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.protocol.InstanceRanges.Range;
+import io.synod.storage.ListedFile;
 import io.synod.storage.MendableEngine;
 import io.synod.storage.RocksEngine;
 import java.io.IOException;
@@ -99,7 +100,7 @@ class LogMendingTests {
                 assertThat(reading.check(lost.first()).unreadable().ranges()).containsExactly(lost);
                 reading.requireReadable(1, lost.first() - 1);
             }
-            assertThat(LogFile.ofRocks(rig.engine, TableRig.IDENTITY)).extracting(LogFile::path).contains(file);
+            assertThat(RocksLogTable.files(rig.engine, TableRig.IDENTITY)).extracting(ListedFile::path).contains(file);
             rig.restart();
             assertThat(rig.scrub(1).ranges()).containsExactly(lost);
 
@@ -230,7 +231,7 @@ class LogMendingTests {
         rig.skipTo(far);
         rig.table.settle();
         rig.close();
-        Files.delete(LogFile.ofRocks(rig.engine, TableRig.IDENTITY).getFirst().path());
+        Files.delete(RocksLogTable.files(rig.engine, TableRig.IDENTITY).getFirst().path());
         rig.restart();
         assertThat(rig.last).isEqualTo(far);
 
