@@ -15,6 +15,7 @@ import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.learner.storage.FileSearch;
+import io.synod.node.learner.storage.OriginsFile;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.StreamErasures;
@@ -159,6 +160,8 @@ final class SweptCluster implements AutoCloseable {
         var _ = learner.calls().checkpoints().put(CHECKPOINT, last, null,
                 _ -> new ByteArrayInputStream(eventOf(CHECKPOINT).getBytes(StandardCharsets.UTF_8)));
         Objects.requireNonNull(learner.checkpoints().store()).delete("former", last);
+        // Only a cut would make the learner write this file.
+        new OriginsFile(learner.copies().directory()).write(learner.log().logId(), learner.log().origins().toBytes());
         var _ = learner.backups().take("nightly");
         learner.backups().release("nightly");
         scrub(learner);
