@@ -171,7 +171,7 @@ final class LogFollower<T> implements AutoCloseable {
         if (step == Step.HINDERED || !isIdle || isOutdated) {
             return kind.rest.toNanos();
         }
-        if (!change.equals(awaited)) {
+        if (awaited == null || awaited.isDone()) {
             awaited = change;
             var unused = change.thenRun(task::unpark);
         }
