@@ -296,7 +296,7 @@ public final class LogWatch implements AutoCloseable {
                     wakeEverybody();
                 }
                 if (isUnused() && !closed) {
-                    LockSupport.park(this);
+                    LockSupport.parkNanos(this, Long.MAX_VALUE);
                 } else {
                     log.waiters().parkUnless(
                             () -> closed || log.last() != last || !causes.equals(log.availability().causes()),
