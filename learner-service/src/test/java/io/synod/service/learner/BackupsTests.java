@@ -11,7 +11,6 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.repair.Inspection;
@@ -121,7 +120,7 @@ class BackupsTests {
         log.nameLog(LOG);
         copies = new StoreCopies(directory, 0, Scheduler.SYSTEM);
         copies.open();
-        backups = new Backups(OWNER, copies, log, store, new Checkpoints(checkpoints), Inspection.NONE,
+        backups = new Backups(OWNER, copies, log, store, checkpoints, Inspection.NONE,
                 Scheduler.SYSTEM);
     }
 
@@ -201,7 +200,7 @@ class BackupsTests {
         String path = checkedFile();
         String sound = FileSum.of(directory.resolve(path)).sha256();
         rot(path);
-        backups = new Backups(OWNER, copies, log, store, new Checkpoints(null), Inspection.NONE, Scheduler.SYSTEM);
+        backups = new Backups(OWNER, copies, log, store, null, Inspection.NONE, Scheduler.SYSTEM);
 
         assertThat(backups.take("mine").files()).extracting(BackupFile::sha256).contains(sound);
 

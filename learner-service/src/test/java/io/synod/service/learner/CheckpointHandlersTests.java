@@ -22,7 +22,6 @@ import io.synod.node.http.Binding;
 import io.synod.node.http.Guard;
 import io.synod.node.learner.call.CheckpointCalls;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.MemoryLearnerStore;
 import io.synod.protocol.Levels;
@@ -72,7 +71,7 @@ class CheckpointHandlersTests {
             batch.open(new LogEntry.OpenSession(3, instance, 100));
             log.append(new Delivered(instance, batch.take(), List.of()));
         }
-        handlers = new CheckpointHandlers(new CheckpointCalls(log, store, new Checkpoints(checkpoints)));
+        handlers = new CheckpointHandlers(new CheckpointCalls(log, store, checkpoints));
         mvc = MockService.of(new Binding(CheckpointApi.LIST, handlers::list),
                 new Binding(CheckpointApi.LATEST, handlers::latest), new Binding(CheckpointApi.FETCH, handlers::fetch),
                 new Binding(CheckpointApi.STORE, handlers::store));

@@ -139,7 +139,7 @@ class ProductionWiringTests {
     }
 
     private static boolean hasSnapshot(Synod client) {
-        CheckpointStore store = Objects.requireNonNull(Wiring.memberOf(client).learner().checkpoints().store());
+        CheckpointStore store = Objects.requireNonNull(Wiring.memberOf(client).learner().checkpoints());
         return store.newest(ObjectLayout.SNAPSHOTS + "price") != null;
     }
 

@@ -93,7 +93,7 @@ class CheckpointCopiesTests {
             cluster.stop(ORIGIN);
             Files.write(file, new byte[200]);
             cluster.start(ORIGIN);
-            CheckpointStore store = Objects.requireNonNull(cluster.node(ORIGIN).learner().checkpoints().store());
+            CheckpointStore store = Objects.requireNonNull(cluster.node(ORIGIN).learner().checkpoints());
             until(() -> store.lostNames().isEmpty());
             CheckpointFiles.requireReadable(file);
 
@@ -143,7 +143,7 @@ class CheckpointCopiesTests {
     }
 
     private static List<Long> sizesAt(InProcessCluster cluster, String node) {
-        CheckpointStore store = Objects.requireNonNull(cluster.node(node).learner().checkpoints().store());
+        CheckpointStore store = Objects.requireNonNull(cluster.node(node).learner().checkpoints());
         return store.all(NAME).stream().map(Checkpoint::bytes).toList();
     }
 }

@@ -36,7 +36,7 @@ class FileKindsTests {
             LearnerPart learner = cluster.node("replica-0").learner();
             assertThat(cluster.read("replica-0")).hasSize(20);
             long last = learner.log().last();
-            CheckpointStore checkpoints = Objects.requireNonNull(learner.checkpoints().store());
+            CheckpointStore checkpoints = Objects.requireNonNull(learner.checkpoints());
             checkpoints.put("books", new PositionStates(learner.log(), learner.store(), checkpoints).at(last),
                     new ByteArrayInputStream(new byte[7]));
             InProcessCluster.until(() -> learner.index().select(StreamFilter.of(List.of("s"))).lastUpTo(last) < last);

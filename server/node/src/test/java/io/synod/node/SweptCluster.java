@@ -159,7 +159,7 @@ final class SweptCluster implements AutoCloseable {
         until(() -> learner.store().snapshots().stream().anyMatch(instance -> instance >= last));
         var _ = learner.calls().checkpoints().put(CHECKPOINT, last, null,
                 _ -> new ByteArrayInputStream(eventOf(CHECKPOINT).getBytes(StandardCharsets.UTF_8)));
-        Objects.requireNonNull(learner.checkpoints().store()).delete("former", last);
+        Objects.requireNonNull(learner.checkpoints()).delete("former", last);
         // Only a cut would make the learner write this file.
         new OriginsFile(learner.copies().directory()).write(learner.log().logId(), learner.log().origins().toBytes());
         var _ = learner.backups().take("nightly");
@@ -285,7 +285,7 @@ final class SweptCluster implements AutoCloseable {
     }
 
     private boolean servesCheckpoint() throws IOException {
-        CheckpointStore store = Objects.requireNonNull(learner().checkpoints().store());
+        CheckpointStore store = Objects.requireNonNull(learner().checkpoints());
         var newest = store.newest(CHECKPOINT);
         if (newest != null) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -238,7 +238,7 @@ final class InProcessLearner implements LearnerCalls {
     @Override
     public Newest newestSnapshot(String object) throws IOException, InterruptedException {
         LearnerPart learner = learner();
-        if (learner.checkpoints().store() == null) {
+        if (learner.checkpoints() == null) {
             return new Newest.KeepsNothing();
         }
         Checkpoint newest;

@@ -6,7 +6,7 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
-import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.index.StreamCopies;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
@@ -28,6 +28,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an {@link ErasurePass} over a learner's memory and files while erasures are unfinished (rules E3 and E6).
@@ -54,7 +55,7 @@ final class Eraser implements AutoCloseable {
     private final DeliveredLog log;
     private final UnfinishedErasures unfinished;
     private final LearnerStore store;
-    private final Checkpoints checkpoints;
+    private final @Nullable CheckpointStore checkpoints;
     private final StreamIndex index;
     private final StoreCopies copies;
     private final KeptErasures record;
@@ -75,7 +76,7 @@ final class Eraser implements AutoCloseable {
     private boolean isFailureTold;
 
     /** The loop must not run yet. */
-    Eraser(LearnerRepairs repairs, LearnerStore store, Checkpoints checkpoints, StoreCopies copies) throws IOException {
+    Eraser(LearnerRepairs repairs, LearnerStore store, @Nullable CheckpointStore checkpoints, StoreCopies copies) throws IOException {
         this.repairs = repairs;
         this.walk = repairs.walk();
         this.scheduler = walk.scheduler();
@@ -151,7 +152,9 @@ final class Eraser implements AutoCloseable {
         ErasurePass pass = new ErasurePass(erasures, last, horizon.buffered());
         long rewritten = rewriteInstances(pass, erasures, index.copiesOf(erasures.streams(), last));
         rewriteSnapshots(pass, last);
-        checkpoints.eraseBuffered();
+        if (checkpoints != null) {
+            checkpoints.eraseBuffered();
+        }
         // The purge drops the notes by which a restart finds the unfinished erasures, so it comes last.
         store.purge(last);
         record.save();

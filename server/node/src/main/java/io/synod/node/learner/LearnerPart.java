@@ -11,7 +11,6 @@ import io.synod.learner.state.LogState;
 import io.synod.learner.view.LearnerView;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSources;
@@ -86,7 +85,7 @@ public final class LearnerPart implements RolePart {
 
         @Override
         public @Nullable Checkpoint newestCheckpoint() {
-            return checkpoints.newest();
+            return checkpoints == null ? null : checkpoints.newest("");
         }
 
         @Override
@@ -109,7 +108,7 @@ public final class LearnerPart implements RolePart {
 
     private final Recovered learner;
     private final ServedCalls calls;
-    private final Checkpoints checkpoints;
+    private final @Nullable CheckpointStore checkpoints;
     private final DeliveredLog log;
     private final @Nullable MissingCheckpoints fetcher;
     private final @Nullable KeptRetention retention;
@@ -150,8 +149,8 @@ public final class LearnerPart implements RolePart {
                 new PeerSeals(host.keys(), configuration.clusterId(), platform.random()),
                 new PeerMembership(host.memberships(), host.levels()), scheduler);
         this.repairer = new Repairer(host.isAlone() ? () -> PeerAddresses.NONE : host.peers(), scheduler);
-        this.fetcher = checkpoints.store() == null || host.isAlone() ? null
-                : new MissingCheckpoints(platform.machines().checkpointExchange(), log, checkpoints.store(), peers,
+        this.fetcher = checkpoints == null || host.isAlone() ? null
+                : new MissingCheckpoints(platform.machines().checkpointExchange(), log, checkpoints, peers,
                         repairer, task -> loop.execute((now, effects) -> task.run()), role::checkpointsSettled);
         if (fetcher != null) {
             role.checkpointsSettled(0);
@@ -176,7 +175,7 @@ public final class LearnerPart implements RolePart {
         if (onDisk != null) {
             repairer.add(
                     new MissingLimits(onDisk, log, peers, host::hasRetentionInLog, () -> host.isAdded(configuration)));
-            repairs.heal(learner.storage(), onDisk, Objects.requireNonNull(checkpoints.store()), peers, catchUp);
+            repairs.heal(learner.storage(), onDisk, Objects.requireNonNull(checkpoints), peers, catchUp);
         }
         repairer.add(failures);
         this.backups = new Backups(new Backups.Owner(configuration.cluster(), configuration.id()),
@@ -282,7 +281,8 @@ public final class LearnerPart implements RolePart {
         return log;
     }
 
-    public Checkpoints checkpoints() {
+    /** Returns null if the learner keeps nothing on disk. */
+    public @Nullable CheckpointStore checkpoints() {
         return checkpoints;
     }
 
@@ -315,8 +315,7 @@ public final class LearnerPart implements RolePart {
         if (doubt != null) {
             throw new IOException(doubt);
         }
-        CheckpointStore kept = checkpoints.store();
-        return kept == null ? null : kept.newest(name);
+        return checkpoints == null ? null : checkpoints.newest(name);
     }
 
     /** Returns what this learner holds of the log. */

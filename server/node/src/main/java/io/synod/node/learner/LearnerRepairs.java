@@ -3,7 +3,6 @@ package io.synod.node.learner;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.repair.DamageCheck;
@@ -87,9 +86,9 @@ public final class LearnerRepairs {
         }
     }
 
-    Inspection inspection(LearnerStorage storage, Checkpoints checkpoints, @Nullable MissingCheckpoints fetcher) {
+    Inspection inspection(LearnerStorage storage, @Nullable CheckpointStore checkpoints, @Nullable MissingCheckpoints fetcher) {
         return scrubber == null ? Inspection.NONE : new StoreInspection(Objects.requireNonNull(storage.retention()),
-                Objects.requireNonNull(checkpoints.store()), maintenance, holdings, scrubber, fetcher, repairer,
+                Objects.requireNonNull(checkpoints), maintenance, holdings, scrubber, fetcher, repairer,
                 walk.scheduler());
     }
 

@@ -7,7 +7,6 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.logging.Logger;
 import io.synod.node.learner.call.PositionStates;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.repair.Maintenance;
 import io.synod.node.learner.repair.Maintenance.Job;
@@ -36,7 +35,7 @@ final class ObjectKeeper {
     private final ObjectKeeping keeping;
     private final DeliveredLog log;
     private final LearnerStore store;
-    private final Checkpoints checkpoints;
+    private final @Nullable CheckpointStore checkpoints;
     private final @Nullable MissingCheckpoints fetcher;
     private final long bytesMax;
     private final Maintenance maintenance;
@@ -45,7 +44,7 @@ final class ObjectKeeper {
      * @param fetcher takes checkpoints from the other learners; null if this learner calls none
      * @param bytesMax how many bytes of values are gathered before they go to the checkpoints
      */
-    ObjectKeeper(ObjectKeeping keeping, DeliveredLog log, LearnerStore store, Checkpoints checkpoints,
+    ObjectKeeper(ObjectKeeping keeping, DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints,
             @Nullable MissingCheckpoints fetcher, long bytesMax, Maintenance maintenance) {
         this.keeping = keeping;
         this.bytesMax = bytesMax;
@@ -68,7 +67,7 @@ final class ObjectKeeper {
 
     private ObjectKeeping.Holdings holdings() {
         List<Long> snapshots = store.snapshots();
-        List<Checkpoint> all = checkpoints.store() == null ? List.of() : checkpoints.store().all();
+        List<Checkpoint> all = checkpoints == null ? List.of() : checkpoints.all();
         return new ObjectKeeping.Holdings(log.first(), store.stored(), log.last(),
                 snapshots.isEmpty() ? 0 : snapshots.getLast(),
                 all.stream().map(one -> new ObjectBase(one.name(), one.instance())).toList());
@@ -117,7 +116,7 @@ final class ObjectKeeper {
             Delivered delivered = Objects.requireNonNull(log.get(tails.last() + 1), "a stored instance is delivered");
             tails.add(delivered.batch(), delivered.runs());
         }
-        CheckpointStore kept = Objects.requireNonNull(checkpoints.store());
+        CheckpointStore kept = Objects.requireNonNull(checkpoints);
         LearnerSnapshot state = kept.needsState(bases.getFirst().name())
                 ? new PositionStates(log, store, kept).at(tails.last())
                 : LearnerSnapshot.bare(tails.last(), log.logId());

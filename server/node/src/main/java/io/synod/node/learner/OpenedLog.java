@@ -5,7 +5,6 @@ import io.synod.learner.setup.SuspectLog;
 import io.synod.node.learner.call.KeyLookup;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.KeyIndex;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.Availability;
@@ -14,9 +13,10 @@ import io.synod.node.learner.log.LogSources;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.protocol.Levels;
 import io.synod.protocol.membership.Continuation;
+import org.jspecify.annotations.Nullable;
 
 /** A learner's delivered log, with the checkpoints and the index that lie beside its store. */
-record OpenedLog(LearnerStorage storage, DeliveredLog log, Checkpoints checkpoints, StreamIndex index) {
+record OpenedLog(LearnerStorage storage, DeliveredLog log, @Nullable CheckpointStore checkpoints, StreamIndex index) {
 
     static OpenedLog open(LearnerHost host, Learner role, LearnerStorage storage, LogSources sources) {
         LearnerServiceSettings settings = storage.configuration();
@@ -43,7 +43,7 @@ record OpenedLog(LearnerStorage storage, DeliveredLog log, Checkpoints checkpoin
                         settings.checkpointsKept(), log::logId, log::last, () -> host.newest().level(),
                         () -> storage.store().freeBytes() - settings.freeBytesMin(),
                         platform.scheduler()::currentTimeMillis, former);
-        return new OpenedLog(storage, log, new Checkpoints(checkpoints),
+        return new OpenedLog(storage, log, checkpoints,
                 new StreamIndex(log, settings.isDurable() ? settings.directory().resolve(StreamIndex.DIRECTORY) : null,
                         platform.indexEngine(), platform.scheduler()));
     }

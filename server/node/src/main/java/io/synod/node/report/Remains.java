@@ -32,7 +32,7 @@ public final class Remains {
         }
         if (description.has(RoleType.LEARNER)) {
             folders.addAll(setAsideIn(description.learnerDirectory()));
-            CheckpointStore store = node.learner().checkpoints().store();
+            CheckpointStore store = node.learner().checkpoints();
             checkpoints = store == null ? List.of() : store.namesOfApplications();
         }
         return new ErasureRemains(List.copyOf(folders), checkpoints);

@@ -43,7 +43,7 @@ public final class StoredCheckpoints {
         this.host = opened.life().host();
         this.disk = opened.disk();
         this.part = part;
-        this.store = part.checkpoints().store();
+        this.store = part.checkpoints();
     }
 
     /** The checkpoints that are valid in the learner's log, the oldest first. */
@@ -111,7 +111,7 @@ public final class StoredCheckpoints {
         StoreDamage damage = part.store().damage();
         long earliest = Math.max(part.log().first() - 1, damage == null ? 0 : damage.last());
         Map<String, Long> usable = new TreeMap<>();
-        for (Checkpoint newest : part.checkpoints().newestOfEach()) {
+        for (Checkpoint newest : store == null ? List.<Checkpoint>of() : store.newestOfEach()) {
             if (newest.name().startsWith(ObjectLayout.SNAPSHOTS) && newest.instance() >= earliest) {
                 usable.put(newest.name(), newest.instance());
             }

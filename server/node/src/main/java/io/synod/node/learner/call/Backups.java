@@ -7,7 +7,7 @@ import io.synod.backup.BackupLayout;
 import io.synod.backup.FileSum;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
-import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.repair.Inspection;
 import io.synod.node.learner.storage.CopyCheck;
@@ -76,10 +76,10 @@ public final class Backups {
     private final CheckedFiles checked;
     private final DeliveredLog log;
     private final LearnerStore store;
-    private final Checkpoints checkpoints;
+    private final @Nullable CheckpointStore checkpoints;
     private final Scheduler scheduler;
 
-    public Backups(Owner owner, StoreCopies copies, DeliveredLog log, LearnerStore store, Checkpoints checkpoints,
+    public Backups(Owner owner, StoreCopies copies, DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints,
             Inspection inspection, Scheduler scheduler) {
         this.scheduler = scheduler;
         this.owner = owner;
@@ -224,7 +224,10 @@ public final class Backups {
         Path directory = Files.createDirectories(copy.path());
         FileTime begun = Files.getLastModifiedTime(directory);
         // The checkpoints come first, since one that is stored after the log was copied may lie beyond its end.
-        checkpoints.linkForBackup(Files.createDirectory(directory.resolve(BackupLayout.CHECKPOINTS)), log.first());
+        Path linked = Files.createDirectory(directory.resolve(BackupLayout.CHECKPOINTS));
+        if (checkpoints != null) {
+            checkpoints.linkForBackup(linked, log.first());
+        }
         long stored = durable.stored();
         durable.copyTo(directory.resolve(BackupLayout.STORE));
         return new Taken(directory, stored, begun);

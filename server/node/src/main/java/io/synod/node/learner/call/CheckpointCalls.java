@@ -7,7 +7,6 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointRefusedException;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.storage.LearnerStore;
@@ -63,9 +62,9 @@ public final class CheckpointCalls {
 
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    public CheckpointCalls(DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
+    public CheckpointCalls(DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints) {
         this.log = log;
-        this.checkpoints = checkpoints.store();
+        this.checkpoints = checkpoints;
         this.store = store;
     }
 

@@ -4,7 +4,7 @@ import io.synod.answer.ProblemType;
 import io.synod.learner.Learner;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.ObjectHistory;
-import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.storage.LearnerStore;
@@ -31,11 +31,11 @@ public final class LogStates {
     private final PositionStates states;
     private final Semaphore building = new Semaphore(1);
 
-    public LogStates(Learner role, Loop loop, DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
+    public LogStates(Learner role, Loop loop, DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints) {
         this.role = role;
         this.loop = loop;
         this.log = log;
-        this.states = new PositionStates(log, store, checkpoints.store());
+        this.states = new PositionStates(log, store, checkpoints);
     }
 
     /**

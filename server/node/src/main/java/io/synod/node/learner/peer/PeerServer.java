@@ -8,7 +8,6 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.node.learner.checkpoint.CheckpointDeletion;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.log.StreamOrigins;
@@ -70,7 +69,7 @@ public final class PeerServer {
 
     private final DeliveredLog log;
     private final LearnerStore store;
-    private final Checkpoints checkpoints;
+    private final @Nullable CheckpointStore checkpoints;
     private final PeerSeals seals;
     private final PeerMembership membership;
     private final Supplier<RetentionLimits> retention;
@@ -81,7 +80,7 @@ public final class PeerServer {
      * @param retention supplies the limits that a learner on an empty directory may take from this one
      * @param givenUpThrough the instance up to which an operator has given this learner's holes up
      */
-    public PeerServer(DeliveredLog log, LearnerStore store, Checkpoints checkpoints, PeerSeals seals,
+    public PeerServer(DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints, PeerSeals seals,
             PeerMembership membership, Supplier<RetentionLimits> retention, long givenUpThrough) {
         this.givenUpThrough = givenUpThrough;
         this.retention = retention;
@@ -185,8 +184,7 @@ public final class PeerServer {
      * @param withTimes whether to add the times and the deletions, which version 0.4.0 would take for parts of names
      */
     public void checkpoints(boolean withTimes, PeerExchange exchange) throws IOException {
-        CheckpointStore stored = checkpoints.store();
-        List<CheckpointDeletion> deletions = withTimes && stored != null ? stored.deletions() : List.of();
+        List<CheckpointDeletion> deletions = withTimes && checkpoints != null ? checkpoints.deletions() : List.of();
         list(Stream.concat(
                 offers(any -> true).checkpoints(givenUpThrough).stream()
                         .map(one -> line(one.instance(), one.name()) + (withTimes ? " " + one.timeMillis() : "")),
@@ -281,27 +279,26 @@ public final class PeerServer {
 
     /** A learner may begin after a bare checkpoint, since it then fetches the object's values in between. */
     private PeerOffers beginnings() {
-        CheckpointStore stored = checkpoints.store();
-        return offers(one -> stored != null && stored.hasState(one));
+        return offers(one -> checkpoints != null && checkpoints.hasState(one));
     }
 
     private PeerOffers offers(Predicate<Checkpoint> counts) {
+        List<Checkpoint> newest = checkpoints == null ? List.of() : checkpoints.newestOfEach();
         return new PeerOffers(log.first(), store.damage(),
-                checkpoints.newestOfEach().stream().filter(counts).map(one -> new Offer(one.instance(), one.name(),
+                newest.stream().filter(counts).map(one -> new Offer(one.instance(), one.name(),
                         ObjectLayout.isCheckpointOfObject(one.name()) ? 0 : one.timeMillis())).toList());
     }
 
     /** Writes the application's bytes of a checkpoint. */
     public void checkpoint(long instance, String name, PeerExchange exchange) throws IOException {
         transfer(() -> {
-            CheckpointStore stored = checkpoints.store();
-            Checkpoint checkpoint = stored == null ? null : stored.at(name, instance);
-            if (stored == null || checkpoint == null) {
+            Checkpoint checkpoint = checkpoints == null ? null : checkpoints.at(name, instance);
+            if (checkpoints == null || checkpoint == null) {
                 throw ProblemException.notFound(ProblemType.NO_CHECKPOINT,
                         "there is no checkpoint at instance " + instance + " here");
             }
             exchange.setHeader(LENGTH, Long.toString(checkpoint.bytes()));
-            answer(exchange, out -> stored.writeTo(checkpoint, out));
+            answer(exchange, out -> checkpoints.writeTo(checkpoint, out));
         });
     }
 
@@ -325,14 +322,13 @@ public final class PeerServer {
     }
 
     private @Nullable LearnerSnapshot find(long instance) throws IOException {
-        CheckpointStore stored = checkpoints.store();
-        Checkpoint checkpoint = stored == null ? null : stored.atOrBelow(instance);
-        if (stored != null && checkpoint != null && checkpoint.instance() == instance
+        Checkpoint checkpoint = checkpoints == null ? null : checkpoints.atOrBelow(instance);
+        if (checkpoints != null && checkpoint != null && checkpoint.instance() == instance
                 && !store.snapshots().contains(instance)) {
-            return stored.state(checkpoint);
+            return checkpoints.state(checkpoint);
         }
-        if (stored != null && !store.snapshots().contains(instance)
-                && stored.all().stream().anyMatch(one -> one.instance() == instance && stored.isBare(one))) {
+        if (checkpoints != null && !store.snapshots().contains(instance)
+                && checkpoints.all().stream().anyMatch(one -> one.instance() == instance && checkpoints.isBare(one))) {
             // After a recovery, a cluster may have bare checkpoints at a level at which learners ask for their states.
             return LearnerSnapshot.bare(instance, log.logId());
         }

@@ -12,7 +12,6 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.storage.MemoryLearnerStore;
 import io.synod.node.policy.exchange.CheckpointExchange.Offer;
@@ -100,7 +99,7 @@ class CheckpointTransfersTests {
                 Membership.configured(Levels.OLDEST, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1)),
                 Levels.OWN);
         PeerServer served =
-                new PeerServer(log, store, new Checkpoints(theirs), seals, membership, () -> RetentionLimits.NONE, 0);
+                new PeerServer(log, store, theirs, seals, membership, () -> RetentionLimits.NONE, 0);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/peer", exchange -> {
             try (exchange) {

@@ -15,7 +15,6 @@ import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
@@ -176,14 +175,14 @@ class PeerTransferTests {
     private final PartialStore store = new PartialStore();
     private volatile Memberships served = membership(1, Levels.OLDEST);
     private Memberships known = membership(1, Levels.OLDEST);
-    private volatile PeerServer peerServer = peerServer(Checkpoints.NONE);
+    private volatile PeerServer peerServer = peerServer(null);
     private final List<String> asked = new ArrayList<>();
     private UnaryOperator<byte[]> damage = bytes -> bytes;
     private Consumer<Headers> change = _ -> {};
     private HttpServer server;
     private PeerSource source;
 
-    private PeerServer peerServer(Checkpoints checkpoints) {
+    private PeerServer peerServer(@Nullable CheckpointStore checkpoints) {
         return new PeerServer(new DeliveredLog(2, 1, store), store, checkpoints,
                 new PeerSeals(() -> this.serverKeys, CLUSTER, new SplittableRandom(1)),
                 new PeerMembership(() -> served, Levels.OWN), () -> RetentionLimits.NONE, 0);
@@ -282,7 +281,7 @@ class PeerTransferTests {
         CheckpointStore kept =
                 new CheckpointStore(directory, 2, () -> LogId.UNKNOWN, () -> Long.MAX_VALUE, () -> Levels.BOUND,
                         () -> Long.MAX_VALUE, () -> 1_000, null);
-        peerServer = peerServer(new Checkpoints(kept));
+        peerServer = peerServer(kept);
         LogState state = stateAt(FIRST);
         kept.put("shop", state.snapshot(LogId.UNKNOWN), InputStream.nullInputStream());
         assertThat(source.snapshots()).containsExactly(FIRST);
@@ -399,7 +398,7 @@ class PeerTransferTests {
         CheckpointStore target =
                 new CheckpointStore(directory, 3, () -> LogId.UNKNOWN, () -> Long.MAX_VALUE, () -> Levels.OLDEST,
                         () -> Long.MAX_VALUE, () -> 1, null);
-        peerServer = peerServer(new Checkpoints(target));
+        peerServer = peerServer(target);
         assertThat(source.checkpoints().offers()).isEmpty();
         assertThat(source.snapshot(0)).isEqualTo(store.snapshot);
         LearnerSnapshot gone = store(target, "no log after it", FIRST - 2);
