@@ -2,6 +2,7 @@ package io.synod.service.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
 
 import io.synod.answer.BackupFile;
 import io.synod.answer.BackupManifest;
@@ -13,7 +14,7 @@ import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordWindow;
-import io.synod.node.learner.repair.Inspection;
+import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.StoreCopies;
@@ -120,7 +121,7 @@ class BackupsTests {
         log.nameLog(LOG);
         copies = new StoreCopies(directory, 0, Scheduler.SYSTEM);
         copies.open();
-        backups = new Backups(OWNER, copies, log, store, checkpoints, Inspection.NONE,
+        backups = new Backups(OWNER, copies, log, store, checkpoints, mock(StoreInspection.class),
                 Scheduler.SYSTEM);
     }
 
@@ -200,7 +201,7 @@ class BackupsTests {
         String path = checkedFile();
         String sound = FileSum.of(directory.resolve(path)).sha256();
         rot(path);
-        backups = new Backups(OWNER, copies, log, store, null, Inspection.NONE, Scheduler.SYSTEM);
+        backups = new Backups(OWNER, copies, log, store, null, mock(StoreInspection.class), Scheduler.SYSTEM);
 
         assertThat(backups.take("mine").files()).extracting(BackupFile::sha256).contains(sound);
 

@@ -1,6 +1,5 @@
 package io.synod.node.learner;
 
-import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
@@ -8,18 +7,16 @@ import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.index.StreamCopies;
-import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.UnfinishedErasures;
 import io.synod.node.learner.repair.ErasureWalk;
+import io.synod.node.learner.repair.Maintenance;
 import io.synod.node.learner.repair.Maintenance.Job;
-import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.policy.erasure.ErasurePass;
 import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.policy.repair.MaintenanceQueue.Lane;
-import io.synod.runtime.loop.Loop;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
@@ -50,17 +47,13 @@ final class Eraser implements AutoCloseable {
     /** The loop copies this many bytes into its window in about a millisecond. */
     private static final long GROUP_BYTES = 4 << 20;
 
-    private final Learner learner;
-    private final Loop loop;
     private final DeliveredLog log;
     private final UnfinishedErasures unfinished;
     private final LearnerStore store;
     private final @Nullable CheckpointStore checkpoints;
-    private final StreamIndex index;
     private final StoreCopies copies;
-    private final KeptErasures record;
     private final Scheduler scheduler;
-    private final LearnerRepairs repairs;
+    private final Maintenance maintenance;
     private final ErasureWalk walk;
 
     private final Job job = new Job("paxos-eraser", Lane.STORE, this::run);
@@ -76,20 +69,16 @@ final class Eraser implements AutoCloseable {
     private boolean isFailureTold;
 
     /** The loop must not run yet. */
-    Eraser(LearnerRepairs repairs, LearnerStore store, @Nullable CheckpointStore checkpoints, StoreCopies copies) throws IOException {
-        this.repairs = repairs;
-        this.walk = repairs.walk();
+    Eraser(ErasureWalk walk, Maintenance maintenance, LearnerStore store, @Nullable CheckpointStore checkpoints, StoreCopies copies) throws IOException {
+        this.maintenance = maintenance;
+        this.walk = walk;
         this.scheduler = walk.scheduler();
-        this.learner = walk.learner();
-        this.loop = walk.loop();
         this.log = walk.log();
         this.unfinished = log.erasures();
         this.store = store;
         this.checkpoints = checkpoints;
-        this.index = walk.index();
         this.copies = copies;
-        this.record = walk.record();
-        learner.erased(Math.min(log.erasedThrough(), copies.erasedThrough(0, this::wake)));
+        walk.learner().erased(Math.min(log.erasedThrough(), copies.erasedThrough(0, this::wake)));
     }
 
     /** Goes on with the erasures that an earlier process has left, and with all later ones. */
@@ -101,7 +90,7 @@ final class Eraser implements AutoCloseable {
     }
 
     private void wake() {
-        var unused = repairs.maintenance().request(job);
+        var unused = maintenance.request(job);
     }
 
     private boolean hasWork() {
@@ -127,11 +116,11 @@ final class Eraser implements AutoCloseable {
                 lastErased = Math.max(lastErased, pass());
             }
             long through = Math.min(log.erasedThrough(), copies.erasedThrough(lastErased, this::wake));
-            onLoop(() -> learner.erased(through));
+            onLoop(() -> walk.learner().erased(through));
             isFailureTold = false;
             return true;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            if (!isFailureTold && !repairs.maintenance().isClosed()) {
+            if (!isFailureTold && !maintenance.isClosed()) {
                 logger.error("An erasure is not finished here. No reader gets its values, and the learner tries"
                         + " again: {}", e.toString());
             }
@@ -150,14 +139,14 @@ final class Eraser implements AutoCloseable {
         }
         Erasures erasures = unfinished.upTo(last);
         ErasurePass pass = new ErasurePass(erasures, last, horizon.buffered());
-        long rewritten = rewriteInstances(pass, erasures, index.copiesOf(erasures.streams(), last));
+        long rewritten = rewriteInstances(pass, erasures, walk.index().copiesOf(erasures.streams(), last));
         rewriteSnapshots(pass, last);
         if (checkpoints != null) {
             checkpoints.eraseBuffered();
         }
         // The purge drops the notes by which a restart finds the unfinished erasures, so it comes last.
         store.purge(last);
-        record.save();
+        walk.record().save();
         long finished = unfinished.lastUpTo(last);
         onLoop(() -> unfinished.finish(last));
         logger.info("The erasures up to instance {} are carried out here; {} instances were rewritten", finished,
@@ -228,7 +217,7 @@ final class Eraser implements AutoCloseable {
     }
 
     private void onLoop(Runnable task) {
-        var unused = loop.call((now, effects) -> {
+        var unused = walk.loop().call((now, effects) -> {
             task.run();
             return true;
         }, LOOP_NANOS_MAX);
@@ -238,7 +227,7 @@ final class Eraser implements AutoCloseable {
     public void close() {
         try {
             // A restore may replace the store next, and takes the unfinished erasures from the record.
-            record.save();
+            walk.record().save();
         } catch (IOException e) {
             logger.warn("The record of erasures is not stored: {}", e.toString());
         }

@@ -30,6 +30,7 @@ import io.synod.node.learner.repair.MissingLimits;
 import io.synod.node.learner.repair.MissingOrigins;
 import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.learner.repair.Repairer;
+import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.KeptRetention;
@@ -172,17 +173,19 @@ public final class LearnerPart implements RolePart {
         this.calls = ServedCalls.of(host, role, opened, onDisk, peers, failures::fetch);
         this.catchUp = new CatchUpClient(role, loop, peers, onDisk == null ? null
                 : new SkipGuard(new StoreKeeper(onDisk, store.stored() == 0, configuration.skipThrough())));
+        StoreInspection inspection = null;
         if (onDisk != null) {
             repairer.add(
                     new MissingLimits(onDisk, log, peers, host::hasRetentionInLog, () -> host.isAdded(configuration)));
-            repairs.heal(learner.storage(), onDisk, Objects.requireNonNull(checkpoints), peers, catchUp);
+            inspection = repairs.heal(learner.storage(), onDisk, Objects.requireNonNull(checkpoints), peers, catchUp,
+                    fetcher);
         }
         repairer.add(failures);
         this.backups = new Backups(new Backups.Owner(configuration.cluster(), configuration.id()),
                 copies(), log, store, checkpoints,
-                repairs.inspection(learner.storage(), checkpoints, fetcher), scheduler);
+                inspection, scheduler);
         this.inherited = new InheritedErasures(erasureRecord, log, calls.erasures(), scheduler);
-        this.eraser = new Eraser(repairs, store, checkpoints, copies());
+        this.eraser = new Eraser(repairs.walk(), maintenance, store, checkpoints, copies());
         this.diskWatch = watchDisk(configuration.freeBytesMin(), loop);
         this.outputs = new LearnerOutputs(role, log, store, calls, erasureRecord, catchUp, fetcher, host.statusLog());
         this.probe = new LearnerProbe(role, configuration.quorums(), storeProbe());
@@ -370,7 +373,7 @@ public final class LearnerPart implements RolePart {
     public void stop() {
         calls.readIndexes().end("the node is about to end");
         catchUp.stop();
-        repairs.stop();
+        repairer.stop();
         if (fetcher != null) {
             fetcher.stop();
         }

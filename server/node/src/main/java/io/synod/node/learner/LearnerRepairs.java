@@ -7,7 +7,6 @@ import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.repair.DamageCheck;
 import io.synod.node.learner.repair.ErasureWalk;
-import io.synod.node.learner.repair.Inspection;
 import io.synod.node.learner.repair.Maintenance;
 import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.repair.MissingInstances;
@@ -51,10 +50,11 @@ public final class LearnerRepairs {
         repairer.add(holdings);
     }
 
-    /** Adds what only a learner with a disk needs. It is called before the start. */
-    void heal(LearnerStorage storage, KeptRetention retention, CheckpointStore checkpoints, PeerCalls peers,
-            CatchUpClient catchUp) throws IOException {
-        DurableLearnerStore store = Objects.requireNonNull(storage.retention()).store();
+    /** Adds what only a learner with a disk needs, and returns its inspection. It is called before the start. */
+    StoreInspection heal(LearnerStorage storage, KeptRetention retention, CheckpointStore checkpoints, PeerCalls peers,
+            CatchUpClient catchUp, @Nullable MissingCheckpoints fetcher) throws IOException {
+        KeptRetention.Storage onDisk = Objects.requireNonNull(storage.retention());
+        DurableLearnerStore store = onDisk.store();
         LearnerServiceSettings settings = storage.configuration();
         repairer.add(new DamageCheck(store.healing(), maintenance, () -> {
             // If the loop has no room now, the next attempt asks again.
@@ -66,9 +66,11 @@ public final class LearnerRepairs {
                         && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(),
-                Objects.requireNonNull(storage.retention()), checkpoints, walk.record(), maintenance, repairer,
+                onDisk, checkpoints, walk.record(), maintenance, repairer,
                 walk.scheduler());
         repairer.add(scrubber);
+        return new StoreInspection(onDisk, checkpoints, maintenance, holdings, scrubber, fetcher, repairer,
+                walk.scheduler());
     }
 
     /** Takes each change of the store's holes, whoever has met them; null if none is left. */
@@ -84,12 +86,6 @@ public final class LearnerRepairs {
             Objects.requireNonNull(scrubber).onDamage();
             Stream.of(Subject.STORE, Subject.HOLDINGS, Subject.INSTANCES, Subject.SCRUB).forEach(repairer::hurry);
         }
-    }
-
-    Inspection inspection(LearnerStorage storage, @Nullable CheckpointStore checkpoints, @Nullable MissingCheckpoints fetcher) {
-        return scrubber == null ? Inspection.NONE : new StoreInspection(Objects.requireNonNull(storage.retention()),
-                Objects.requireNonNull(checkpoints), maintenance, holdings, scrubber, fetcher, repairer,
-                walk.scheduler());
     }
 
     /** Returns what this learner and the others hold. */
@@ -121,15 +117,7 @@ public final class LearnerRepairs {
         repairer.hurry(Subject.INSTANCES);
     }
 
-    Maintenance maintenance() {
-        return maintenance;
-    }
-
     ErasureWalk walk() {
         return walk;
-    }
-
-    void stop() {
-        repairer.stop();
     }
 }

@@ -9,7 +9,7 @@ import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.repair.Inspection;
+import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.LearnerStore;
@@ -28,6 +28,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ public final class Backups {
     public record Owner(String cluster, int learner) {}
 
     private final Owner owner;
-    private final Inspection inspection;
+    private final @Nullable StoreInspection inspection;
     private final StoreCopies copies;
     /** For each copy, the files whose checksums come from an earlier backup. */
     private final Map<Path, Map<Path, FileSum>> unread = new ConcurrentHashMap<>();
@@ -79,8 +80,9 @@ public final class Backups {
     private final @Nullable CheckpointStore checkpoints;
     private final Scheduler scheduler;
 
+    /** @param inspection null for a learner in memory, which makes no copies */
     public Backups(Owner owner, StoreCopies copies, DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints,
-            Inspection inspection, Scheduler scheduler) {
+            @Nullable StoreInspection inspection, Scheduler scheduler) {
         this.scheduler = scheduler;
         this.owner = owner;
         this.inspection = inspection;
@@ -131,8 +133,10 @@ public final class Backups {
      */
     public void check() throws InterruptedException {
         try {
-            inspection.checkAll();
-            inspection.awaitHealing();
+            if (inspection != null) {
+                inspection.checkAll();
+                inspection.awaitHealing();
+            }
         } catch (IOException e) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the check failed: " + e.getMessage());
         }
@@ -193,7 +197,7 @@ public final class Backups {
         } catch (IOException e) {
             logger.warn("The store is checked, since the copy for a backup has failed: {}", e.getMessage());
             drop(copy);
-            inspection.checkAll();
+            Objects.requireNonNull(inspection).checkAll();
             return copy(copy, named, durable);
         }
     }
@@ -201,7 +205,7 @@ public final class Backups {
     private BackupManifest copy(StoreCopy copy, boolean named, DurableLearnerStore durable)
             throws IOException, InterruptedException {
         try {
-            inspection.awaitHealing();
+            Objects.requireNonNull(inspection).awaitHealing();
         } catch (IOException e) {
             throw new UnsoundException(e);
         }
@@ -294,7 +298,7 @@ public final class Backups {
             if (!difference.isEmpty()) {
                 String damaged = CopyListing.nameOf(directory, file);
                 checked.forget(damaged);
-                inspection.checkSoon();
+                Objects.requireNonNull(inspection).checkSoon();
                 throw damaged(damaged + " " + difference);
             }
             return file;

@@ -44,11 +44,6 @@ final class WithoutErased implements Selection {
     }
 
     @Override
-    public boolean admits(long millis) {
-        return values.admits(millis);
-    }
-
-    @Override
     public long firstFrom(long instance) {
         return values.firstFrom(instance);
     }

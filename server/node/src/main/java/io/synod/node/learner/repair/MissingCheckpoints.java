@@ -12,7 +12,6 @@ import io.synod.node.policy.exchange.CheckpointExchange;
 import io.synod.node.policy.exchange.CheckpointHoldings;
 import io.synod.node.policy.exchange.ExchangeEffect;
 import io.synod.protocol.LogId;
-import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -41,7 +40,6 @@ public final class MissingCheckpoints {
     private final CheckpointStore store;
     private final CheckpointTransfers transfers;
     private final PeerCalls calls;
-    private final Scheduler scheduler;
     private final Predicate<Runnable> onLoop;
     private final IntConsumer settled;
 
@@ -69,7 +67,6 @@ public final class MissingCheckpoints {
         this.store = store;
         this.transfers = new CheckpointTransfers(store);
         this.calls = calls;
-        this.scheduler = calls.scheduler();
         this.repairer = repairer;
         this.onLoop = onLoop;
         this.settled = settled;
@@ -104,7 +101,7 @@ public final class MissingCheckpoints {
                 return STOPPED;
             }
             repairer.post(() -> exchange.demand(id, names));
-            return scheduler.await(doubt, Long.MAX_VALUE).orElse(null);
+            return calls.scheduler().await(doubt, Long.MAX_VALUE).orElse(null);
         } catch (ExecutionException | TimeoutException e) {
             throw new IllegalStateException("no demand ends with an exception", e);
         } finally {
@@ -128,7 +125,7 @@ public final class MissingCheckpoints {
         CheckpointHoldings holdings =
                 new CheckpointHoldings(own, number, log.firstKept(), newest, copies, store.lostNames());
         for (ExchangeEffect effect : exchange.step(holdings,
-                Need.named(peers.members()), Need.named(peers.removed()), scheduler.nanoTime())) {
+                Need.named(peers.members()), Need.named(peers.removed()), calls.scheduler().nanoTime())) {
             switch (effect) {
                 case ExchangeEffect.Ask(String peer) -> repairer.call(() -> ask(peer));
                 case ExchangeEffect.Fetch fetch -> repairer.call(() -> fetch(fetch, own));
@@ -181,9 +178,9 @@ public final class MissingCheckpoints {
                 transfers.copy(peer, own, fetch.offer());
             }
             logger.debug("Has done {}", fetch);
-            return () -> exchange.onFetched(fetch, null, scheduler.nanoTime());
+            return () -> exchange.onFetched(fetch, null, calls.scheduler().nanoTime());
         } catch (IOException | InterruptedException | RuntimeException e) {
-            return () -> exchange.onFetched(fetch, PeerCalls.why(e), scheduler.nanoTime());
+            return () -> exchange.onFetched(fetch, PeerCalls.why(e), calls.scheduler().nanoTime());
         }
     }
 

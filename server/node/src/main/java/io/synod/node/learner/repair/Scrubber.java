@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +45,8 @@ public final class Scrubber implements Need {
     /** This object's monitor guards the machine. */
     @GuardedBy("this")
     private final Scrub scrub;
-    private final AtomicLong bytes = new AtomicLong();
+    @GuardedBy("this")
+    private long bytes;
     private volatile @Nullable String startDamage;
     // Only the attempt under way uses the following fields.
     /** The checkpoints that the pass has yet to read; null until it has read the store's other files. */
@@ -105,8 +105,8 @@ public final class Scrubber implements Need {
     }
 
     /** Returns how many bytes were read since the start. */
-    public long readBytes() {
-        return bytes.get();
+    public synchronized long readBytes() {
+        return bytes;
     }
 
     /** Returns how many damaged snapshots and checkpoints were found since the start. */
@@ -173,7 +173,7 @@ public final class Scrubber implements Need {
     }
 
     private synchronized void onRead(long through, long read) {
-        bytes.addAndGet(read);
+        bytes += read;
         scrub.onRead(through, read, scheduler.nanoTime());
     }
 

@@ -16,17 +16,18 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Inspects the data of a learner with a disk. Thread-safe.
+ * Checks and heals the data of a learner with a disk at once, for a backup or a recovery, which cannot wait for the
+ * scrub. Thread-safe.
  *
  * @param fetcher null if the learner calls no peers
  */
 public record StoreInspection(KeptRetention.Storage storage, CheckpointStore checkpoints, Maintenance maintenance,
         PeerHoldings holdings, Scrubber scrubber, @Nullable MissingCheckpoints fetcher, Repairer repairer,
-        Scheduler scheduler) implements Inspection {
+        Scheduler scheduler) {
 
     private static final Duration HEALING_MAX = Duration.ofSeconds(10);
 
-    @Override
+    /** Reads all files on the caller's thread, and reports their damage as the scrub does. */
     public void checkAll() throws IOException, InterruptedException {
         DurableLearnerStore store = storage.store();
         if (store.failure() != null) {
@@ -48,12 +49,17 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         storage.files().mend();
     }
 
-    @Override
+    /** Has the scrub look for damage soon. */
     public void checkSoon() {
         var unused = scrubber.request();
     }
 
-    @Override
+    /**
+     * Waits a few seconds for what the other learners can give back. The files have no known damage afterwards, except
+     * that they lack the holes.
+     *
+     * @throws IOException if no snapshot lies after the last hole, so that a start on these files would end there
+     */
     public void awaitHealing() throws IOException, InterruptedException {
         DurableLearnerStore store = storage.store();
         if (store.failure() != null) {
