@@ -10,6 +10,7 @@ import io.synod.learner.setup.LearnerSettings;
 import io.synod.learner.state.LogState;
 import io.synod.learner.view.LearnerView;
 import io.synod.node.learner.call.Backups;
+import io.synod.node.learner.call.FailureMessages;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
@@ -169,8 +170,8 @@ public final class LearnerPart implements RolePart {
                 wanted -> objects.allowCut(origins.allowCut(wanted)), repairs, platform.random()));
         KeptRetention onDisk = keepRetention();
         this.retention = onDisk;
-        MissingFailures failures = new MissingFailures(log, peers, repairer);
-        this.calls = ServedCalls.of(host, role, opened, onDisk, peers, failures::fetch);
+        FailureMessages failures = new FailureMessages(log, repairer::wake);
+        this.calls = ServedCalls.of(host, role, opened, onDisk, peers, failures);
         this.catchUp = new CatchUpClient(role, loop, peers, onDisk == null ? null
                 : new SkipGuard(new StoreKeeper(onDisk, store.stored() == 0, configuration.skipThrough())));
         StoreInspection inspection = null;
@@ -180,7 +181,7 @@ public final class LearnerPart implements RolePart {
             inspection = repairs.heal(learner.storage(), onDisk, Objects.requireNonNull(checkpoints), peers, catchUp,
                     fetcher);
         }
-        repairer.add(failures);
+        repairer.add(new MissingFailures(log, peers, failures::takeDemand, failures::keep));
         this.backups = new Backups(new Backups.Owner(configuration.cluster(), configuration.id()),
                 copies(), log, store, checkpoints,
                 inspection, scheduler);

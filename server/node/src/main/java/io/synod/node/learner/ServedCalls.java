@@ -43,7 +43,7 @@ public record ServedCalls(ReadIndexes readIndexes, Relays relays, KeyLookup keys
 
     /** @param onDisk null for a learner in memory */
     static ServedCalls of(LearnerHost host, Learner role, OpenedLog opened, @Nullable KeptRetention onDisk,
-            PeerCalls peers, FailureMessages.Peers failures) {
+            PeerCalls peers, FailureMessages messages) {
         LearnerServiceSettings settings = opened.storage().configuration();
         RandomGenerator random = opened.storage().platform().random();
         LearnerStore store = opened.storage().store();
@@ -59,7 +59,6 @@ public record ServedCalls(ReadIndexes readIndexes, Relays relays, KeyLookup keys
         QuietRenewals renewals = new QuietRenewals(settings.id(), consumers, host.memberships(), scheduler);
         OwnAppends appends = new OwnAppends(relays, role.relay(), loop, random, scheduler);
         LeaseCall leaseCall = new LeaseCall(peers);
-        FailureMessages messages = new FailureMessages(log, failures);
         return new ServedCalls(reads, relays, opened.openKeys(role, reads), consumers,
                 new ConsumerCalls(consumers, appends, renewals, reads, scheduler), renewals, leaseCall,
                 new LeaseSender(leaseCall), messages,

@@ -23,7 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -41,22 +41,28 @@ public final class FailureMessages {
     static final int HELD_MAX = 2_000;
     private static final Pattern LIBRARY_ERROR = Pattern.compile("io\\.synod\\.\\w+");
 
-    /** Asks the other learners for their messages, and returns at once. */
-    @FunctionalInterface
-    public interface Peers {
-        void fetch(Consumer<List<FailureMessage>> receiver);
-    }
-
     private final DeliveredLog log;
-    private final Peers peers;
+    private final Runnable onDemand;
+    private final AtomicBoolean hasDemand = new AtomicBoolean();
     @GuardedBy("this")
     private final Map<String, FailureMessage> held = new LinkedHashMap<>();
     @GuardedBy("this")
     private long erasure;
 
-    public FailureMessages(DeliveredLog log, Peers peers) {
+    /** @param onDemand has the other learners asked for their messages, and returns at once */
+    public FailureMessages(DeliveredLog log, Runnable onDemand) {
         this.log = log;
-        this.peers = peers;
+        this.onDemand = onDemand;
+    }
+
+    private void demand() {
+        hasDemand.set(true);
+        onDemand.run();
+    }
+
+    /** Returns whether the other learners' messages were wanted since the last call. */
+    public boolean takeDemand() {
+        return hasDemand.getAndSet(false);
     }
 
     /**
@@ -121,7 +127,8 @@ public final class FailureMessages {
         return !intact.contains(position);
     }
 
-    private synchronized void keep(List<FailureMessage> messages) {
+    /** Keeps those messages that no erasure has voided. */
+    public synchronized void keep(List<FailureMessage> messages) {
         dropErased();
         for (FailureMessage one : messages) {
             if (one.instance() >= erasure) {
@@ -162,7 +169,7 @@ public final class FailureMessages {
      */
     public List<ConsumerStatus> shown(List<ConsumerStatus> consumers, Predicate<String> mayRead) {
         if (consumers.stream().anyMatch(one -> mayBeElsewhere(one.name(), one.failure()))) {
-            peers.fetch(this::keep);
+            demand();
         }
         return consumers.stream().map(one -> one.with(shown(one.name(), one.failure(), mayRead))).toList();
     }
@@ -191,7 +198,7 @@ public final class FailureMessages {
     /** Begins to fetch the messages of a consumer that other learners may hold. */
     public void refresh(ConsumerOwnership consumer) {
         if (mayBeElsewhere(consumer.name(), consumer.failure()) || !consumer.parked().isEmpty()) {
-            peers.fetch(this::keep);
+            demand();
         }
     }
 

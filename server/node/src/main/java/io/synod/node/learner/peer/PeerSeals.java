@@ -18,8 +18,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Seals a learner's answers and opens its peers' answers, if the cluster has a key. A learner trusts those answers, and
  * plain HTTP does not prove who sent them. Without a key, bodies pass unchanged. Thread-safe.
+ *
+ * @param keys the keys in use; null for none
+ * @param random a generator that nobody can predict and that any thread may use
  */
-public final class PeerSeals {
+public record PeerSeals(Supplier<@Nullable KeyRing> keys, long clusterId, RandomGenerator random) {
 
     /** This header of a request holds the asking side's random salt, in hexadecimal digits. */
     static final String ASKED = "Synod-Asked";
@@ -28,20 +31,6 @@ public final class PeerSeals {
 
     private static final List<String> SAID_OUTSIDE = List.of(PeerServer.LOG_ID, PeerMembership.NUMBER,
             PeerMembership.LEVEL, PeerServer.INSTANCE, PeerServer.LENGTH, PeerServer.CHECKSUM);
-
-    private final Supplier<@Nullable KeyRing> keys;
-    private final long clusterId;
-    private final RandomGenerator random;
-
-    /**
-     * @param keys the keys in use; null for none
-     * @param random a generator that nobody can predict and that any thread may use
-     */
-    public PeerSeals(Supplier<@Nullable KeyRing> keys, long clusterId, RandomGenerator random) {
-        this.keys = keys;
-        this.clusterId = clusterId;
-        this.random = random;
-    }
 
     /** Draws the salt for a request and adds it as a header; returns null if there is no key. */
     byte @Nullable [] ask(HttpURLConnection request) {

@@ -88,7 +88,7 @@ public final class Repairer {
     }
 
     /** Has the needs looked at now. */
-    void wake() {
+    public void wake() {
         thread.unpark();
     }
 

@@ -22,7 +22,7 @@ class FailureMessagesTests {
 
     private final DeliveredLog log = new DeliveredLog(16, 1 << 20);
     private final List<FailureMessage> ofPeers = new ArrayList<>();
-    private final FailureMessages messages = new FailureMessages(log, receiver -> receiver.accept(ofPeers));
+    private final FailureMessages messages = new FailureMessages(log, () -> this.messages.keep(ofPeers));
 
     private static ConsumerOwnership stuck(String name, String since) {
         return new ConsumerOwnership("log", name, null, null, null, 2, 1, null, null,
