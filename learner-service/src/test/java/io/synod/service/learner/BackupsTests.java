@@ -137,8 +137,8 @@ class BackupsTests {
 
     @Test
     void eachFileOfACopyIsAsListedWhileOtherCopiesComeAndGo() throws Exception {
-        BackupManifest backup = backups.take("mine");
-        assertThat(backups.take("").files()).isNotEmpty();
+        BackupManifest backup = backups.take("mine", false);
+        assertThat(backups.take("", false).files()).isNotEmpty();
         assertThat(backups.file("", "store/identity.properties")).isRegularFile();
         backups.release("");
 
@@ -157,7 +157,7 @@ class BackupsTests {
         // The store lets this many bytes wait for a second.
         append(2, 200_000);
 
-        BackupManifest backup = backups.take("mine");
+        BackupManifest backup = backups.take("mine", false);
 
         assertThat(backup.instance()).isEqualTo(2);
     }
@@ -169,7 +169,7 @@ class BackupsTests {
         bytes[bytes.length - 50] ^= 1;
         Files.write(file, bytes);
 
-        assertRefused(409, () -> backups.take("mine"))
+        assertRefused(409, () -> backups.take("mine", false))
                 .hasMessageContainingAll(file.getFileName() + " is damaged", "another learner");
         assertThat(directory.resolve("backup")).isEmptyDirectory();
     }
@@ -179,11 +179,11 @@ class BackupsTests {
         for (int instance = 2; instance <= 20; instance++) {
             append(instance, 40_000);
         }
-        String path = backups.take("first").files().stream().max(Comparator.comparingLong(BackupFile::bytes))
+        String path = backups.take("first", false).files().stream().max(Comparator.comparingLong(BackupFile::bytes))
                 .orElseThrow().path();
         Files.setLastModifiedTime(directory.resolve(path), FileTime.fromMillis(1_000));
         append(21, 10);
-        assertThat(backups.take("first").files()).extracting(BackupFile::path).contains(path);
+        assertThat(backups.take("first", false).files()).extracting(BackupFile::path).contains(path);
         return path;
     }
 
@@ -203,11 +203,11 @@ class BackupsTests {
         rot(path);
         backups = new Backups(OWNER, copies, log, store, null, mock(StoreInspection.class), Scheduler.SYSTEM);
 
-        assertThat(backups.take("mine").files()).extracting(BackupFile::sha256).contains(sound);
+        assertThat(backups.take("mine", false).files()).extracting(BackupFile::sha256).contains(sound);
 
         assertRefused(409, () -> backups.file("mine", path)).hasMessageContaining(path);
-        assertRefused(409, () -> backups.take("mine"));
-        assertRefused(409, () -> backups.take("mine"));
+        assertRefused(409, () -> backups.take("mine", false));
+        assertRefused(409, () -> backups.take("mine", false));
     }
 
     @Test
@@ -216,7 +216,7 @@ class BackupsTests {
         rot(path);
         Files.setLastModifiedTime(directory.resolve(path), FileTime.fromMillis(999));
 
-        assertRefused(409, () -> backups.take("mine"));
+        assertRefused(409, () -> backups.take("mine", false));
     }
 
     @Test
@@ -227,24 +227,24 @@ class BackupsTests {
         assertThat(record).content().contains(sound);
         Files.writeString(record, Files.readString(record).replace(sound, "0".repeat(64)));
 
-        assertThat(backups.take("mine").files()).extracting(BackupFile::sha256).contains(sound);
+        assertThat(backups.take("mine", false).files()).extracting(BackupFile::sha256).contains(sound);
     }
 
     @Test
     void aFileThatIsNotOlderThanItsCopyIsReadAgain() throws Exception {
         String path = checkedFile();
         Files.setLastModifiedTime(directory.resolve(path), FileTime.from(Instant.now().plusSeconds(100)));
-        assertThat(backups.take("mine").instance()).isEqualTo(21);
+        assertThat(backups.take("mine", false).instance()).isEqualTo(21);
         rot(path);
 
-        assertRefused(409, () -> backups.take("mine"));
+        assertRefused(409, () -> backups.take("mine", false));
     }
 
     @Test
     void callersThatShareACopyEachGetAWholeList() throws Exception {
         Callable<Void> caller = () -> {
             for (int round = 0; round < 15; round++) {
-                assertThat(backups.take("").files()).extracting(BackupFile::path).contains(
+                assertThat(backups.take("", false).files()).extracting(BackupFile::path).contains(
                         "checkpoints/00000000000000000001.checkpoint", "store/engine/CURRENT",
                         "store/identity.properties");
                 backups.release("");
@@ -260,7 +260,7 @@ class BackupsTests {
 
     @Test
     void aCallerThatNamesNoCopyGetsNoChecksums() throws Exception {
-        BackupManifest backup = backups.take("");
+        BackupManifest backup = backups.take("", false);
 
         assertThat(backup.continues()).isEqualTo("0000000000000abc:1");
         assertThat(backup.files()).isNotEmpty().allSatisfy(file -> {
@@ -275,19 +275,19 @@ class BackupsTests {
         Path checkpoint = directory.resolve("checkpoints/00000000000000000001.checkpoint");
         try (RandomAccessFile file = new RandomAccessFile(checkpoint.toFile(), "rw")) {
             file.setLength(file.length() + 1);
-            assertRefused(409, () -> backups.take(""));
+            assertRefused(409, () -> backups.take("", false));
             file.setLength(Backups.UNNAMED_READ_BYTES_MAX + 1);
         }
 
-        assertThat(backups.take("").continues()).isEqualTo("0000000000000abc:1");
-        assertRefused(409, () -> backups.take("mine"));
+        assertThat(backups.take("", false).continues()).isEqualTo("0000000000000abc:1");
+        assertRefused(409, () -> backups.take("mine", false));
     }
 
     @Test
     void aLearnerThatWasRemovedGivesNoCopy() {
         log.availability().noMember("learner 0 is not in membership 3");
 
-        assertRefused(409, () -> backups.take("mine")).hasMessageContaining("learner 0 is not in membership 3");
+        assertRefused(409, () -> backups.take("mine", false)).hasMessageContaining("learner 0 is not in membership 3");
     }
 
     @Test
@@ -298,8 +298,8 @@ class BackupsTests {
 
     @Test
     void aNameIsNoPath() throws InterruptedException {
-        assertThat(backups.take("4f-A").files()).isNotEmpty();
-        assertThatThrownBy(() -> backups.take("a/../../store")).hasMessageContaining("letters, digits and hyphens");
+        assertThat(backups.take("4f-A", false).files()).isNotEmpty();
+        assertThatThrownBy(() -> backups.take("a/../../store", false)).hasMessageContaining("letters, digits and hyphens");
         assertThat(backups.file("4f-A/../..", "store/identity.properties")).isNull();
     }
 }

@@ -68,11 +68,11 @@ class DamagedBackupTests {
         try (InProcessCluster cluster = cluster(2)) {
             rot(largestFile());
 
-            assertThat(cluster.node(LEARNER).learner().backups().take("copy").holes()).isNull();
+            assertThat(cluster.node(LEARNER).learner().backups().take("copy", false).holes()).isNull();
             assertThat(cluster.read(LEARNER)).isEqualTo(cluster.submitted());
 
             Files.delete(largestFile());
-            assertThat(cluster.node(LEARNER).learner().backups().take("copy").holes()).isNull();
+            assertThat(cluster.node(LEARNER).learner().backups().take("copy", false).holes()).isNull();
         }
     }
 
@@ -82,15 +82,15 @@ class DamagedBackupTests {
             LearnerPart learner = cluster.node(LEARNER).learner();
             Backups backups = learner.backups();
             until(() -> Objects.requireNonNull(learner.repairs().scrubber()).progress().passes() > 0);
-            var _ = backups.take("copy");
+            var _ = backups.take("copy", false);
             Path file = largestFile();
             rot(file);
-            var _ = backups.take("copy");
+            var _ = backups.take("copy", false);
             assertThatThrownBy(() -> backups.file("copy", "store/engine/" + file.getFileName()))
                     .hasMessageContaining("cannot be read");
             until(() -> learner.store().damage() != null);
 
-            assertThatThrownBy(() -> backups.take("copy")).hasMessageContaining("cannot be read (instance");
+            assertThatThrownBy(() -> backups.take("copy", false)).hasMessageContaining("cannot be read (instance");
             BackupManifest copy = backups.take("copy", true);
 
             InstanceRanges holes = learner.held().holding().holes();

@@ -153,7 +153,7 @@ class ErasureRecordKeepingTests {
             write(cluster, SECRET, "user-17");
             write(cluster, "kept", "orders");
             Backups backups = cluster.node(FIRST).learner().backups();
-            BackupManifest backup = backups.take("copy");
+            BackupManifest backup = backups.take("copy", false);
             NewLogs logs = cluster.node(FIRST).newLogs();
             for (BackupFile file : backup.files()) {
                 try (InputStream in = Files.newInputStream(Objects.requireNonNull(backups.file("copy", file.path())))) {
@@ -211,7 +211,7 @@ class ErasureRecordKeepingTests {
     }
 
     private static StagedLevel levelFromThree(LearnerPart learner, Continuation next) throws Exception {
-        var _ = learner.backups().take("copy");
+        var _ = learner.backups().take("copy", false);
         Path identity = Objects.requireNonNull(learner.backups().file("copy", BackupLayout.IDENTITY));
         return CopyCheck.levelToBegin(identity.resolve("../..").normalize(), next, 3, LogEngine.ROCKS);
     }

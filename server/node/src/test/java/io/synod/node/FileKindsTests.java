@@ -42,7 +42,7 @@ class FileKindsTests {
             InProcessCluster.until(() -> learner.index().select(StreamFilter.of(List.of("s"))).lastUpTo(last) < last);
             checkpoints.delete("former", last);
             var _ = new StreamErasures(learner).erase("s", null, null, _ -> {});
-            var _ = learner.backups().take("nightly");
+            var _ = learner.backups().take("nightly", false);
             var _ = Objects.requireNonNull(learner.repairs().scrubber()).request();
             InProcessCluster.until(() -> Files.exists(directory.resolve("replica-0/learner/store/scrub")));
             found.addAll(kindsIn(directory));

@@ -151,7 +151,7 @@ class KeptHistoryTests {
             cluster.stop(SECOND);
             flipBitInLog(SECOND);
             cluster.start(SECOND);
-            assertThatThrownBy(() -> cluster.node(SECOND).learner().backups().take("nightly"))
+            assertThatThrownBy(() -> cluster.node(SECOND).learner().backups().take("nightly", false))
                     .hasMessageContaining("cannot be read");
 
             assertThatThrownBy(() -> remove(cluster, FIRST, false)).hasMessageContaining("except for instance");

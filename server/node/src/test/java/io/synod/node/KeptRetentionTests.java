@@ -89,7 +89,7 @@ class KeptRetentionTests {
             assertThat(cluster.read(FIRST)).isEqualTo(cluster.submitted());
             assertThat(reported(cluster, FIRST)).isEqualTo(limits);
             Files.writeString(note(FIRST), "age=3d");
-            var _ = cluster.node(FIRST).learner().backups().take("copy");
+            var _ = cluster.node(FIRST).learner().backups().take("copy", false);
             assertThat(note(FIRST)).content().contains("age=30d");
         }
     }
@@ -228,7 +228,7 @@ class KeptRetentionTests {
                     && Files.readString(note(SECOND)).contains("5GB"));
             assertThat(cluster.read(FIRST)).hasSize(1);
 
-            assertThat(stagedNote(cluster, cluster.node(FIRST).learner().backups().take("copy"))).content()
+            assertThat(stagedNote(cluster, cluster.node(FIRST).learner().backups().take("copy", false))).content()
                     .startsWith("age=unlimited,bytes=5GB,instances=10000000\n");
         }
     }
@@ -238,7 +238,7 @@ class KeptRetentionTests {
         try (InProcessCluster cluster = cluster()) {
             cluster.submit(1);
             assertThat(cluster.read(FIRST)).hasSize(1);
-            BackupManifest backup = cluster.node(FIRST).learner().backups().take("copy");
+            BackupManifest backup = cluster.node(FIRST).learner().backups().take("copy", false);
             restart(cluster, SECOND, "learner.retention.age=90d");
             until(() -> Files.readString(note(SECOND)).contains("age=90d"));
 

@@ -162,7 +162,7 @@ final class SweptCluster implements AutoCloseable {
         Objects.requireNonNull(learner.checkpoints()).delete("former", last);
         // Only a cut would make the learner write this file.
         new OriginsFile(learner.copies().directory()).write(learner.log().logId(), learner.log().origins().toBytes());
-        var _ = learner.backups().take("nightly");
+        var _ = learner.backups().take("nightly", false);
         learner.backups().release("nightly");
         scrub(learner);
     }

@@ -72,7 +72,7 @@ public final class BackupOperator implements ClusterListener {
         around.http().call(learner.host(), learner.learner().id(), TIMEOUT_NANOS, service -> {
             Backups backups = service.part().backups();
             long begunAfter = service.log().last();
-            var _ = backups.take(name);
+            var _ = backups.take(name, false);
             Path identity = Objects.requireNonNull(backups.file(name, BackupLayout.IDENTITY));
             LearnerDisk disk = newDisk.get();
             disk.fillFrom(service.disk(), identity.resolve("../..").normalize());

@@ -98,16 +98,8 @@ public final class Backups {
      * and then the files are read that no earlier backup has checked.
      *
      * @param name up to 64 letters, digits and hyphens; empty for the shared copy
-     * @throws ProblemException if the name is wrong, or if this learner has nothing sound to give
-     */
-    public BackupManifest take(String name) throws InterruptedException {
-        return take(name, false);
-    }
-
-    /**
-     * Takes a copy as the method above does.
-     *
      * @param withHoles whether the caller heeds the holes of a copy. Another caller could replace a whole backup by it
+     * @throws ProblemException if the name is wrong, or if this learner has nothing sound to give
      */
     public BackupManifest take(String name, boolean withHoles) throws InterruptedException {
         try (StoreCopy copy = acquire(name)) {
