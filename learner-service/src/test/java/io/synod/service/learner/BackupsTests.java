@@ -13,6 +13,7 @@ import io.synod.learner.setup.StoreDamage;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.storage.DurableLearnerStore;
@@ -87,7 +88,7 @@ class BackupsTests {
     @TempDir
     private Path directory;
 
-    private final DeliveredLog log = new DeliveredLog(100, 1_000_000);
+    private final DeliveredLog log = Logs.inMemory(100, 1_000_000);
     private final RecordWindow window = new RecordWindow(1, 100, 1_000_000);
     private DurableLearnerStore store;
     private StoreCopies copies;

@@ -23,6 +23,7 @@ import io.synod.node.http.Guard;
 import io.synod.node.learner.call.CheckpointCalls;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.storage.MemoryLearnerStore;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
@@ -61,7 +62,7 @@ class CheckpointHandlersTests {
         checkpoints = new CheckpointStore(directory, 2, () -> LOG, () -> Long.MAX_VALUE, () -> Levels.OLDEST,
                 () -> room, () -> 1_000, null);
         MemoryLearnerStore store = new MemoryLearnerStore(StorageId.UNKNOWN);
-        DeliveredLog log = new DeliveredLog(100, 1_000_000, store);
+        DeliveredLog log = Logs.onStore(100, 1_000_000, store);
         log.nameLog(LOG);
         for (long instance = 1; instance <= LAST; instance++) {
             EntryWriter batch = new EntryWriter(64);

@@ -11,6 +11,7 @@ import io.synod.node.http.Binding;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogWatch;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.reading.subscription.Subscribers;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -29,7 +30,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 @Timeout(30)
 class DepartedReadersTests {
 
-    private final DeliveredLog log = new DeliveredLog(8_192, 1_000_000);
+    private final DeliveredLog log = Logs.inMemory(8_192, 1_000_000);
 
     private static HttpServletResponse presentResponse() {
         return Objects.requireNonNull(

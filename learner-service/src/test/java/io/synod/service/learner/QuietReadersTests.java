@@ -10,7 +10,6 @@ import io.synod.node.api.ValueReads;
 import io.synod.node.http.Binding;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
-import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.Logs;
 import io.synod.node.reading.subscription.Frames;
@@ -87,7 +86,7 @@ class QuietReadersTests {
 
     /** Appends to another stream, and lets the watch scan each value before the log forgets it. */
     private void appendBusy(int instances) throws InterruptedException {
-        try (LogWatch.Follower busy = watch.follow(Interest.of(null, StreamFilter.of(List.of("busy"))))) {
+        try (LogWatch.Follower busy = watch.follow(Logs.interestIn(null, StreamFilter.of(List.of("busy"))))) {
             for (int i = 0; i < instances; i++) {
                 append("busy");
                 assertThat(busy.await(LogPosition.atStartOf(log.last()), LONG)).isNotNull();
@@ -211,7 +210,7 @@ class QuietReadersTests {
     @Test
     void followersThatComeTogetherHaveTheirHeartbeatsApart() {
         int[] inSecond = new int[15];
-        Stream.generate(() -> watch.follow(Interest.ALL)).limit(1_500)
+        Stream.generate(() -> watch.follow(Logs.EVERY_INSTANCE)).limit(1_500)
                 .forEach(follower -> inSecond[(int) ((follower.spread(15_000) - 1) / 1_000)]++);
         assertThat(Arrays.stream(inSecond).max().orElseThrow()).isLessThan(210);
     }

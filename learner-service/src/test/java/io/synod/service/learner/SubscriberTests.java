@@ -14,7 +14,6 @@ import static org.mockito.Mockito.when;
 
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
-import io.synod.node.learner.log.Interest;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.record.RecordDamagedException;
@@ -70,7 +69,7 @@ class SubscriberTests {
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
         return new Subscriber(connection, new Frames.Json(connection, log), log,
-                Subscription.of(Map.of("from", new String[] {"1"}), log), watch.follow(Interest.ALL), silenceNanosMax);
+                Subscription.of(Map.of("from", new String[] {"1"}), log), watch.follow(Logs.EVERY_INSTANCE), silenceNanosMax);
     }
 
     private static SubscriptionEnd.@Nullable Kind end(Subscriber subscriber) throws InterruptedException {
@@ -106,7 +105,7 @@ class SubscriberTests {
         Subscriber subscriber = new Subscriber(connection,
                 new Frames.Json(connection, log),
                 log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
-                watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
+                watch.follow(Logs.EVERY_INSTANCE), TimeUnit.SECONDS.toNanos(60));
         subscriber.start(ReaderBudget.ofService(), _ -> {});
         verify(remote, timeout(20_000)).sendText("{\"next\":3,\"logId\":\"" + log.logId() + "\"}");
         subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
@@ -122,7 +121,7 @@ class SubscriberTests {
         Subscriber subscriber = new Subscriber(connection,
                 new Frames.Json(connection, log),
                 log, Subscription.of(Map.of("from", new String[] {"1"}, "progress", new String[] {"true"}), log),
-                watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
+                watch.follow(Logs.EVERY_INSTANCE), TimeUnit.SECONDS.toNanos(60));
         subscriber.start(ReaderBudget.ofService(), _ -> {});
         verify(remote, timeout(20_000)).sendText("{\"next\":2,\"logId\":\"" + former + "\"}");
         log.nameLog(next);
@@ -142,7 +141,7 @@ class SubscriberTests {
         }
         when(socket.isOpen()).thenReturn(true);
         Subscriber subscriber = new Subscriber(connection, frames, log, Subscription.of(query, log),
-                watch.follow(Interest.ALL), TimeUnit.SECONDS.toNanos(60));
+                watch.follow(Logs.EVERY_INSTANCE), TimeUnit.SECONDS.toNanos(60));
         subscriber.ponged();
         subscriber.start(ReaderBudget.ofService(), _ -> {});
         return subscriber;
@@ -227,12 +226,12 @@ class SubscriberTests {
         when(store.stored()).thenReturn(2L);
         when(store.read(1)).thenReturn(Deliveries.of(1, 1, "v"));
         when(store.read(2)).thenThrow(new RecordDamagedException(2, "a bit flipped", new IOException()));
-        DeliveredLog damaged = new DeliveredLog(4, 1_000_000, store);
+        DeliveredLog damaged = Logs.onStore(4, 1_000_000, store);
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
         Subscriber subscriber = new Subscriber(connection,
                 new Frames.Json(connection, damaged), damaged,
-                Subscription.of(Map.of("from", new String[] {"1"}), damaged), watch.follow(Interest.ALL),
+                Subscription.of(Map.of("from", new String[] {"1"}), damaged), watch.follow(Logs.EVERY_INSTANCE),
                 TimeUnit.SECONDS.toNanos(60));
         assertThat(end(subscriber)).isEqualTo(SubscriptionEnd.Kind.DAMAGED);
         InOrder order = inOrder(remote, socket);

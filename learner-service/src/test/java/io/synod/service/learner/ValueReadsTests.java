@@ -22,6 +22,7 @@ import io.synod.node.http.Binding;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogWatch;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.reading.ReaderBudget;
@@ -45,7 +46,7 @@ import org.springframework.test.web.servlet.ResultActions;
 @Timeout(30)
 class ValueReadsTests {
 
-    private final DeliveredLog log = new DeliveredLog(8, 1_000_000);
+    private final DeliveredLog log = Logs.inMemory(8, 1_000_000);
     private final ReaderBudget budget = new ReaderBudget(64 << 20, Duration.ZERO);
     private final Subscribers subscribers = new Subscribers(log, new LogWatch(log), 1, budget);
     private final MockMvc mvc = mvc(log, subscribers);
@@ -199,7 +200,7 @@ class ValueReadsTests {
 
     @Test
     void beforeALogIsKnownNoPositionIsOneOfAnother() throws Exception {
-        DeliveredLog unformed = new DeliveredLog(8, 1_000_000);
+        DeliveredLog unformed = Logs.inMemory(8, 1_000_000);
         Subscribers readers = new Subscribers(unformed, new LogWatch(unformed), 1);
         MockMvc early = mvc(unformed, readers);
         early.perform(get("/api/values?log=0000000000000abc")).andExpect(status().isOk());
@@ -401,7 +402,7 @@ class ValueReadsTests {
     private MockMvc stored(LearnerStore store, long stored) {
         when(store.first()).thenReturn(1L);
         when(store.stored()).thenReturn(stored);
-        DeliveredLog of = new DeliveredLog(4, 1_000_000, store);
+        DeliveredLog of = Logs.onStore(4, 1_000_000, store);
         return mvc(of, new Subscribers(of, new LogWatch(of), 1));
     }
 

@@ -12,6 +12,7 @@ import io.synod.node.http.CallServer;
 import io.synod.node.http.Guard;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogWatch;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.reading.subscription.Subscribers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ class ChannelSubscriptionTests {
 
     private static final Call SUBSCRIBE = Objects.requireNonNull(Api.TABLE.find("GET", "/peer/subscription"));
 
-    private final DeliveredLog log = new DeliveredLog(8, 1_000);
+    private final DeliveredLog log = Logs.inMemory(8, 1_000);
     private final Subscribers subscribers = new Subscribers(log, new LogWatch(log), 10);
     private final CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, List.of(), List.of()),
             List.of(new Binding(SUBSCRIBE, request -> ChannelSubscription.start(request, subscribers, log))));

@@ -11,6 +11,7 @@ import static org.mockito.Mockito.when;
 import io.synod.answer.ProblemType;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.repair.Maintenance;
@@ -42,7 +43,7 @@ class UnavailableStoreTests {
         when(store.snapshots()).thenReturn(List.of(1L));
         when(store.snapshotAtOrBelow(1)).thenThrow(failure);
         when(store.read(1)).thenThrow(failure).thenReturn(Deliveries.of(1, 1, "value"));
-        return new DeliveredLog(64, 1 << 20, store);
+        return Logs.onStore(64, 1 << 20, store);
     }
 
     @Test

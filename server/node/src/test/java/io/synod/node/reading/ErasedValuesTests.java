@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.answer.DeliveredValue;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.schema.RecordJson;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
@@ -26,7 +27,7 @@ class ErasedValuesTests {
         byte[] erased = secret.toByteArray();
         Objects.requireNonNull(LabeledValue.of(secret)).eraseIn(erased, secret);
         Bytes empty = new Labels(List.of("user-18"), Map.of()).attachTo(Bytes.EMPTY);
-        DeliveredLog log = new DeliveredLog(4, Long.MAX_VALUE);
+        DeliveredLog log = Logs.inMemory(4, Long.MAX_VALUE);
         log.append(Deliveries.of(1, Deliveries.run(Deliveries.SESSION, 1, 0, Bytes.wrap(erased), empty)));
         List<DeliveredValue> values = new ArrayList<>();
 

@@ -8,6 +8,7 @@ import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogWatch;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.reading.subscription.Subscription;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.LogEntry;
@@ -28,7 +29,7 @@ class ReadsByTimeTests {
     }
 
     private static DeliveredLog logOf(long... times) {
-        DeliveredLog log = new DeliveredLog(times.length, Long.MAX_VALUE);
+        DeliveredLog log = Logs.inMemory(times.length, Long.MAX_VALUE);
         for (long millis : times) {
             append(log, millis);
         }
@@ -68,7 +69,7 @@ class ReadsByTimeTests {
 
     @Test
     void aReadFromATimeThatTheLogHasNotReachedGetsNothingEarlierAndThenEverything() {
-        DeliveredLog log = new DeliveredLog(16, Long.MAX_VALUE);
+        DeliveredLog log = Logs.inMemory(16, Long.MAX_VALUE);
         append(log, 10);
         ReadCursor start = Subscription.of(Map.of("from", time(50)), log).cursor();
         LongStream.of(20, UNTIMED, 49, 50, 48, 60).forEach(millis -> append(log, millis));
@@ -121,7 +122,7 @@ class ReadsByTimeTests {
     void oneTimeBetweenLongRangesWithoutATimeIsFoundAlsoWhileTheLogGrows() {
         long[] times = new long[30_000];
         times[10_000] = 100;
-        DeliveredLog log = new DeliveredLog(50_000, Long.MAX_VALUE);
+        DeliveredLog log = Logs.inMemory(50_000, Long.MAX_VALUE);
         LongStream.of(times).forEach(millis -> append(log, millis));
 
         assertThat(subscribedAt(log, 100).instance()).isEqualTo(1);
@@ -138,7 +139,7 @@ class ReadsByTimeTests {
 
     @Test
     void aRangeWithoutATimeMayReachBackToWhatIsNoLongerRetained() {
-        DeliveredLog log = new DeliveredLog(4, Long.MAX_VALUE);
+        DeliveredLog log = Logs.inMemory(4, Long.MAX_VALUE);
         LongStream.of(10, 20, UNTIMED, UNTIMED, UNTIMED, UNTIMED, 70).forEach(millis -> append(log, millis));
 
         ReadCursor start = Subscription.of(Map.of("from", time(50)), log).cursor();

@@ -7,7 +7,6 @@ import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.storage.LearnerStore;
-import io.synod.node.learner.storage.MemoryLearnerStore;
 import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
@@ -15,7 +14,6 @@ import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
-import io.synod.protocol.StorageId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.stream.LabeledValue;
@@ -85,16 +83,6 @@ public final class DeliveredLog {
     /** The instance of the last snapshot that was skipped to. Until the store has it, the store shows a former log. */
     private volatile long skippedTo;
     private volatile StreamCache streamCache;
-
-    /** Creates a log that is only in memory. */
-    public DeliveredLog(int instancesMax, long bytesMax) {
-        this(instancesMax, bytesMax, new MemoryLearnerStore(StorageId.UNKNOWN));
-    }
-
-    /** Creates a log that stands alone on a store. */
-    public DeliveredLog(int instancesMax, long bytesMax, LearnerStore store) {
-        this(instancesMax, bytesMax, store, null, new LogSources() {}, Erasures::new);
-    }
 
     /**
      * @param instancesMax how many instances are in memory at most; rounded up to a power of two

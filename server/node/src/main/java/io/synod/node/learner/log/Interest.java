@@ -17,18 +17,6 @@ import org.jspecify.annotations.Nullable;
 public record Interest(@Nullable SessionId session, @Nullable StreamFilter streams, boolean progress,
         long lastInstance, @Nullable String object) {
 
-    /** Every instance wakes the follower. */
-    public static final Interest ALL = of(null, null);
-
-    public Interest(@Nullable SessionId session, @Nullable StreamFilter streams, boolean progress, long lastInstance) {
-        this(session, streams, progress, lastInstance, null);
-    }
-
-    /** Returns the interest of a follower that only the wanted values wake. */
-    public static Interest of(@Nullable SessionId session, @Nullable StreamFilter streams) {
-        return new Interest(session, streams, false, Long.MAX_VALUE);
-    }
-
     boolean isFiltered() {
         return session != null || streams != null || object != null;
     }

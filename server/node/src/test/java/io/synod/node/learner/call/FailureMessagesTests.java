@@ -6,6 +6,7 @@ import io.synod.answer.ConsumerFailure;
 import io.synod.answer.ConsumerOwnership;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.peer.FailureMessage;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
@@ -20,7 +21,7 @@ class FailureMessagesTests {
 
     private static final ConsumerFault FAULT = new ConsumerFault(LogPosition.atStartOf(1), "s", "Bad", false, 1);
 
-    private final DeliveredLog log = new DeliveredLog(16, 1 << 20);
+    private final DeliveredLog log = Logs.inMemory(16, 1 << 20);
     private final List<FailureMessage> ofPeers = new ArrayList<>();
     private final FailureMessages messages = new FailureMessages(log, () -> this.messages.keep(ofPeers));
 

@@ -9,6 +9,7 @@ import io.synod.node.FileKind;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogSearch;
+import io.synod.node.learner.log.Logs;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -42,7 +43,7 @@ class DamagedIndexTests {
     private static final List<Long> OF_FILTER =
             LongStream.rangeClosed(1, INSTANCES).filter(instance -> instance % STREAMS == 50).boxed().toList();
 
-    private final DeliveredLog log = new DeliveredLog(INSTANCES, Long.MAX_VALUE);
+    private final DeliveredLog log = Logs.inMemory(INSTANCES, Long.MAX_VALUE);
 
     @TempDir
     @SuppressWarnings("NullAway.Init") // set by JUnit

@@ -9,6 +9,7 @@ import io.synod.learner.state.BufferedValues;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.policy.erasure.ErasurePass;
 import io.synod.protocol.Bytes;
@@ -47,7 +48,7 @@ class ErasedLogTests {
     private static final Bytes ANN = Bytes.ofUtf8("ann");
 
     private final LogState state = LogState.empty();
-    private final DeliveredLog log = new DeliveredLog(4_096, 100_000_000);
+    private final DeliveredLog log = Logs.inMemory(4_096, 100_000_000);
 
     @TempDir
     @SuppressWarnings("NullAway.Init") // set by JUnit

@@ -10,6 +10,7 @@ import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.protocol.LogId;
 import io.synod.role.Invariant;
@@ -25,7 +26,7 @@ class InvariantTests {
     private static final LogId LOG = new LogId(7);
 
     private final LearnerStore store = mock(LearnerStore.class);
-    private final DeliveredLog log = new DeliveredLog(8, 1 << 20, store);
+    private final DeliveredLog log = Logs.onStore(8, 1 << 20, store);
     private final IndexEngine engine = mock(IndexEngine.class);
 
     InvariantTests() {

@@ -7,6 +7,7 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.session.SessionTable;
 import io.synod.learner.setup.LearnerRules;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Logs;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
@@ -40,7 +41,7 @@ class KeyIndexTests {
     /** By these limits, every key before the last few instances is in danger. */
     private static final SessionLimits TINY = new SessionLimits(1, 1, 2, 2);
 
-    private final DeliveredLog log = new DeliveredLog(1 << 12, Long.MAX_VALUE);
+    private final DeliveredLog log = Logs.inMemory(1 << 12, Long.MAX_VALUE);
     private final SessionTable sessions = SessionTable.ofLog(SessionLimits.DEFAULT, new LearnerRules());
 
     @TempDir

@@ -9,6 +9,7 @@ import static org.mockito.Mockito.when;
 
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
+import io.synod.node.learner.log.Logs;
 import io.synod.protocol.LogId;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
@@ -28,7 +29,7 @@ class LogFollowerTests {
 
     @Test
     void anIdleFollowerTakesNoStepUntilTheLogChanges(@TempDir Path directory) {
-        DeliveredLog log = new DeliveredLog(8, 1 << 20);
+        DeliveredLog log = Logs.inMemory(8, 1 << 20);
         Scheduler scheduler = mock(Scheduler.class);
         ScheduledThread task = mock(ScheduledThread.class);
         ArgumentCaptor<LongSupplier> step = ArgumentCaptor.forClass(LongSupplier.class);

@@ -11,6 +11,7 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.session.SessionTable;
 import io.synod.learner.setup.LearnerRules;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
@@ -38,7 +39,7 @@ class MissingKeysTests {
     private static final int LAST = 10;
     private static final SessionLimits TINY = new SessionLimits(1, 1, 2, 2);
 
-    private final DeliveredLog whole = new DeliveredLog(64, Long.MAX_VALUE);
+    private final DeliveredLog whole = Logs.inMemory(64, Long.MAX_VALUE);
     private final DeliveredLog log = mock(DeliveredLog.class, delegatesTo(whole));
     private volatile long damaged;
 

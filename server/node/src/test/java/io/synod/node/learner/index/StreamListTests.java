@@ -12,6 +12,7 @@ import io.synod.learner.output.ReadIndex;
 import io.synod.node.access.Rights;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.problem.ProblemException;
@@ -105,13 +106,13 @@ class StreamListTests {
             }
             return stored.get((int) instance - 1);
         });
-        DeliveredLog log = new DeliveredLog(4, 1_000_000, store);
+        DeliveredLog log = Logs.onStore(4, 1_000_000, store);
         log.nameLog(id);
         return log;
     }
 
     private DeliveredLog logInMemory(int instancesMax) {
-        DeliveredLog log = new DeliveredLog(instancesMax, Long.MAX_VALUE);
+        DeliveredLog log = Logs.inMemory(instancesMax, Long.MAX_VALUE);
         log.nameLog(LOG);
         stored.forEach(log::append);
         return log;
@@ -193,7 +194,7 @@ class StreamListTests {
             assertLists(of(index), 1, "s-9999", 5);
             assertThat(reads).hasValue(0);
         }
-        log = new DeliveredLog(2, Long.MAX_VALUE);
+        log = Logs.inMemory(2, Long.MAX_VALUE);
         log.nameLog(LOG);
         log.append(stored.getLast());
         try (StreamIndex index = IndexRig.index(log, directory)) {

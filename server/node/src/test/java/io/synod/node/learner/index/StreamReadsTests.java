@@ -166,7 +166,7 @@ class StreamReadsTests {
 
     @Test
     void e2AnErasureReachesTheCacheOfEveryStreamOfAValueAndEachReaderIsTold() {
-        DeliveredLog log = new DeliveredLog(64, Long.MAX_VALUE);
+        DeliveredLog log = Logs.inMemory(64, Long.MAX_VALUE);
         StreamFilter shop = StreamFilter.of(List.of("shop"));
         log.append(Deliveries.of(1, Deliveries.run(Deliveries.SESSION, 1, 0,
                 new Labels(List.of("ann", "shop"), Map.of()).attachTo(Bytes.ofUtf8("secret")))));
@@ -185,7 +185,7 @@ class StreamReadsTests {
 
     @Test
     void theRingDoesNotAnswerForAnInstanceThatCouldNotBeRead() {
-        RecentStreams recent = new RecentStreams(new DeliveredLog(64, Long.MAX_VALUE), 1);
+        RecentStreams recent = new RecentStreams(Logs.inMemory(64, Long.MAX_VALUE), 1);
         recent.add(1, List.of());
         recent.add(3, List.of());
 

@@ -50,7 +50,7 @@ class DeliveredLogTests {
     /** The check of interleavings cannot see this fault, because no thread hangs and no result is wrong. */
     @Test
     void readersOfALaterInstanceDoNotKeepWakingEachOther() throws InterruptedException {
-        DeliveredLog later = new DeliveredLog(1 << 8, 1L << 20);
+        DeliveredLog later = Logs.inMemory(1 << 8, 1L << 20);
         List<Thread> readers = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             readers.add(Thread.ofPlatform().daemon().start(new FutureTask<>(() -> later.await(100, Long.MAX_VALUE))));
@@ -74,7 +74,7 @@ class DeliveredLogTests {
 
     @Test
     void valuesAreReadFromAnyPositionOn() {
-        DeliveredLog log = new DeliveredLog(8, 1_000_000);
+        DeliveredLog log = Logs.inMemory(8, 1_000_000);
         log.append(Deliveries.of(
                 1,
                 Deliveries.run(Deliveries.SESSION, 4, 0, Bytes.ofUtf8("a"), Bytes.ofUtf8("b")),
@@ -96,7 +96,7 @@ class DeliveredLogTests {
         LearnerStore store = mock(LearnerStore.class);
         when(store.first()).thenReturn(1L);
         when(store.read(anyLong())).thenAnswer(call -> Deliveries.of(call.getArgument(0)));
-        DeliveredLog log = new DeliveredLog(4, 1_000_000, store);
+        DeliveredLog log = Logs.onStore(4, 1_000_000, store);
         log.append(Deliveries.of(1, 1, "a"));
         log.restore(new LearnerSnapshot(50, LogId.UNKNOWN, Bytes.EMPTY), 0);
         assertThat(log.first()).isEqualTo(51);
@@ -122,7 +122,7 @@ class DeliveredLogTests {
 
     @Test
     void whatIsReadBeforeDamageIsGivenAndWhoBeginsThereIsTold() {
-        DeliveredLog log = new DeliveredLog(4, 1_000_000, damagedStore(9, 5));
+        DeliveredLog log = Logs.onStore(4, 1_000_000, damagedStore(9, 5));
         assertThat(read(log, new LogPosition(4, 0), 100)).containsExactly("4:0 1/1#4=v4", "next 5:0");
         assertThatThrownBy(() -> read(log, new LogPosition(5, 0), 100)).isInstanceOf(RecordDamagedException.class)
                 .hasMessageContaining("instance 5 is damaged");
@@ -136,14 +136,14 @@ class DeliveredLogTests {
         when(store.first()).thenReturn(1L);
         when(store.stored()).thenReturn(1_000_000L);
         when(store.read(anyLong())).thenAnswer(call -> Deliveries.of(call.getArgument(0)));
-        DeliveredLog log = new DeliveredLog(4, 1_000_000, store);
+        DeliveredLog log = Logs.onStore(4, 1_000_000, store);
         assertThat(read(log, new LogPosition(1, 0), 100))
                 .containsExactly("next " + (1 + DeliveredLog.INSTANCES_A_READ) + ":0");
     }
 
     @Test
     void theOldestGoWhenThereAreTooMany() {
-        DeliveredLog log = new DeliveredLog(4, 1_000_000);
+        DeliveredLog log = Logs.inMemory(4, 1_000_000);
         for (long instance = 1; instance <= 10; instance++) {
             log.append(Deliveries.of(instance, instance, "v" + instance));
         }
@@ -157,7 +157,7 @@ class DeliveredLogTests {
 
     @Test
     void theOldestGoWhenTheyAreTooLargeAndTheNewestStays() {
-        DeliveredLog log = new DeliveredLog(1_024, 20_000);
+        DeliveredLog log = Logs.inMemory(1_024, 20_000);
         String text = "x".repeat(1_000);
         for (long instance = 1; instance <= 100; instance++) {
             log.append(Deliveries.of(instance, instance, text));
@@ -173,7 +173,7 @@ class DeliveredLogTests {
 
     @Test
     void l2ValuesThatCameWithAnEarlierBatchCountToo() {
-        DeliveredLog log = new DeliveredLog(8, 1_000_000);
+        DeliveredLog log = Logs.inMemory(8, 1_000_000);
         ValueRun held = Deliveries.run(Deliveries.SESSION, 1, 0, Bytes.wrap(new byte[10_000]));
         log.append(new Delivered(1, Bytes.EMPTY, List.of(held)));
         assertThat(log.retainedBytes()).isBetween(10_000L, 11_000L);
@@ -186,7 +186,7 @@ class DeliveredLogTests {
     @Test
     void aReaderThatMeetsTheCloseIsNotToldThatItsPositionIsGone() {
         LearnerStore store = new MemoryLearnerStore(StorageId.UNKNOWN);
-        DeliveredLog log = new DeliveredLog(8, 1_000_000, store);
+        DeliveredLog log = Logs.onStore(8, 1_000_000, store);
         log.append(Deliveries.of(1, 1, "a"));
         log.availability().close();
         assertThat(log.get(1)).isNotNull();
@@ -199,7 +199,7 @@ class DeliveredLogTests {
 
     @Test
     void itBeginsWhereTheLearnerBegins() {
-        DeliveredLog log = new DeliveredLog(8, 1_000_000);
+        DeliveredLog log = Logs.inMemory(8, 1_000_000);
         log.append(Deliveries.of(50, 1, "a"));
         assertThat(log.first()).isEqualTo(50);
         assertThatThrownBy(() -> log.get(49)).isInstanceOf(PositionGoneException.class);
@@ -208,7 +208,7 @@ class DeliveredLogTests {
 
     @Test
     void whoWaitsIsWokenByWhatItWaitsFor() throws Exception {
-        DeliveredLog log = new DeliveredLog(64, 1_000_000);
+        DeliveredLog log = Logs.inMemory(64, 1_000_000);
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Boolean>> waiting = new ArrayList<>();
             for (int i = 0; i < 200; i++) {
@@ -226,7 +226,7 @@ class DeliveredLogTests {
 
     @Test
     void waitingEndsInTimeAndWhenTheLearnerStops() throws Exception {
-        DeliveredLog log = new DeliveredLog(64, 1_000_000);
+        DeliveredLog log = Logs.inMemory(64, 1_000_000);
         assertThat(log.await(1, TimeUnit.MILLISECONDS.toNanos(5))).isFalse();
         assertThat(log.await(1, -5)).isFalse();
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -239,7 +239,7 @@ class DeliveredLogTests {
 
     @Test
     void readersThatKeepUpSeeEverythingOnceWhileItIsWritten() throws Exception {
-        DeliveredLog log = new DeliveredLog(1 << 16, 1L << 30);
+        DeliveredLog log = Logs.inMemory(1 << 16, 1L << 30);
         int instances = 30_000;
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Long>> sums = new ArrayList<>();

@@ -56,7 +56,7 @@ class FollowerIndexTests {
             return;
         }
         int kind = random.nextInt(3);
-        Interest interest = Interest.of(kind == 0 ? null : anySession(),
+        Interest interest = Logs.interestIn(kind == 0 ? null : anySession(),
                 kind == 1 ? null : StreamFilter.of(some(PATTERNS, 1 + random.nextInt(3))));
         interests.put(follower, interest);
         index.add(follower, interest);

@@ -33,7 +33,7 @@ class LogWatchTests {
     private static final SessionId MINE = new SessionId(7, 3);
     private static final long LONG = TimeUnit.SECONDS.toNanos(20);
 
-    private final DeliveredLog log = new DeliveredLog(1 << 12, 1L << 30);
+    private final DeliveredLog log = Logs.inMemory(1 << 12, 1L << 30);
     private final LogWatch watch = new LogWatch(log);
 
     @AfterEach
@@ -52,7 +52,7 @@ class LogWatchTests {
             for (int i = 0; i < 300; i++) {
                 LogPosition from = new LogPosition(1L + i % 7, 0);
                 woken.add(followers.submit(() -> {
-                    try (LogWatch.Follower follower = watch.follow(Interest.ALL)) {
+                    try (LogWatch.Follower follower = watch.follow(Logs.EVERY_INSTANCE)) {
                         return follower.await(from, LONG);
                     }
                 }));
@@ -68,7 +68,7 @@ class LogWatchTests {
 
     @Test
     void aPauseEndsAWaitThatBeganBeforeIt() throws Exception {
-        try (LogWatch.Follower follower = watch.follow(Interest.ALL)) {
+        try (LogWatch.Follower follower = watch.follow(Logs.EVERY_INSTANCE)) {
             CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
                     .execute(() -> log.availability().cutOff("no acceptor answers"));
             long begunNanos = System.nanoTime();
@@ -80,7 +80,7 @@ class LogWatchTests {
     @Test
     void whatIsThereAlreadyIsNotWaitedFor() throws Exception {
         log.append(Deliveries.of(1, 1, "v"));
-        try (LogWatch.Follower follower = watch.follow(Interest.ALL)) {
+        try (LogWatch.Follower follower = watch.follow(Logs.EVERY_INSTANCE)) {
             assertThat(follower.await(new LogPosition(1, 1), LONG)).isEqualTo(new LogPosition(1, 1));
             assertThat(follower.await(new LogPosition(2, 0), 1_000_000)).isNull();
         }
@@ -91,7 +91,7 @@ class LogWatchTests {
         CountDownLatch follows = new CountDownLatch(1);
         try (ExecutorService followers = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<@Nullable LogPosition> woken = followers.submit(() -> {
-                try (LogWatch.Follower follower = watch.follow(Interest.of(MINE, null))) {
+                try (LogWatch.Follower follower = watch.follow(Logs.interestIn(MINE, null))) {
                     follows.countDown();
                     return follower.await(new LogPosition(1, 0), LONG);
                 }
@@ -108,8 +108,8 @@ class LogWatchTests {
 
     @Test
     void valuesThatWentUnseenWakeWhoMayHaveWantedThem() throws Exception {
-        DeliveredLog small = new DeliveredLog(2, 1L << 20);
-        try (LogWatch busy = new LogWatch(small); LogWatch.Follower follower = busy.follow(Interest.of(MINE, null))) {
+        DeliveredLog small = Logs.inMemory(2, 1L << 20);
+        try (LogWatch busy = new LogWatch(small); LogWatch.Follower follower = busy.follow(Logs.interestIn(MINE, null))) {
             LogPosition next = null;
             long instance = 0;
             // The log forgets faster than it is looked at; the follower finds out, since it is sent to what is gone.
@@ -148,7 +148,7 @@ class LogWatchTests {
 
     private @Nullable LogPosition follow(@Nullable SessionId only, LogPosition from, CountDownLatch follow)
             throws InterruptedException {
-        try (LogWatch.Follower follower = watch.follow(Interest.of(only, null))) {
+        try (LogWatch.Follower follower = watch.follow(Logs.interestIn(only, null))) {
             follow.countDown();
             return follower.await(from, LONG);
         }
@@ -180,7 +180,7 @@ class LogWatchTests {
     private long readAll(@Nullable SessionId only, long last) throws InterruptedException {
         long[] numbers = {0};
         LogPosition position = new LogPosition(1, 0);
-        try (LogWatch.Follower follower = watch.follow(Interest.of(only, null))) {
+        try (LogWatch.Follower follower = watch.follow(Logs.interestIn(only, null))) {
             while (true) {
                 position = log.read(position, 100, 1 << 20, (instance, index, session, number, value) -> {
                     if (number != numbers[0] + 1) {
@@ -202,7 +202,7 @@ class LogWatchTests {
     @Test
     void waitingEndsWhenTheLearnerStopsAndWhenTheFollowerIsReleased() throws Exception {
         try (ExecutorService followers = Executors.newVirtualThreadPerTaskExecutor();
-                LogWatch.Follower released = watch.follow(Interest.of(MINE, null))) {
+                LogWatch.Follower released = watch.follow(Logs.interestIn(MINE, null))) {
             Future<@Nullable LogPosition> one = followers.submit(() -> released.await(new LogPosition(1, 0), LONG));
             released.release();
             assertThat(one.get()).isNull();
@@ -233,7 +233,7 @@ class LogWatchTests {
             consumer.accept(last.get(), 0, MINE, 1, Bytes.ofUtf8("mine"));
             return LogPosition.atStartOf(last.get() + 1);
         });
-        try (LogWatch over = new LogWatch(damaged); LogWatch.Follower follower = over.follow(Interest.of(MINE, null))) {
+        try (LogWatch over = new LogWatch(damaged); LogWatch.Follower follower = over.follow(Logs.interestIn(MINE, null))) {
             last.set(5);
             waiters.wake();
             assertThat(follower.await(LogPosition.atStartOf(5), LONG)).isEqualTo(LogPosition.atStartOf(5));

@@ -13,6 +13,7 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.storage.MemoryLearnerStore;
 import io.synod.node.policy.exchange.CheckpointExchange.Offer;
 import io.synod.protocol.Bytes;
@@ -86,7 +87,7 @@ class CheckpointTransfersTests {
         own = open("own", Levels.OLDEST);
         transfers = new CheckpointTransfers(own);
         MemoryLearnerStore store = new MemoryLearnerStore(StorageId.UNKNOWN);
-        log = new DeliveredLog(8, 1 << 20, store);
+        log = Logs.onStore(8, 1 << 20, store);
         log.nameLog(LOG);
         EntryWriter batch = new EntryWriter(64);
         batch.genesis(new LogEntry.Genesis(SessionLimits.DEFAULT));

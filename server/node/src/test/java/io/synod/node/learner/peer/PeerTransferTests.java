@@ -15,7 +15,7 @@ import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
-import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.storage.LearnerStore;
@@ -183,7 +183,7 @@ class PeerTransferTests {
     private PeerSource source;
 
     private PeerServer peerServer(@Nullable CheckpointStore checkpoints) {
-        return new PeerServer(new DeliveredLog(2, 1, store), store, checkpoints,
+        return new PeerServer(Logs.onStore(2, 1, store), store, checkpoints,
                 new PeerSeals(() -> this.serverKeys, CLUSTER, new SplittableRandom(1)),
                 new PeerMembership(() -> served, Levels.OWN), () -> RetentionLimits.NONE, 0);
     }

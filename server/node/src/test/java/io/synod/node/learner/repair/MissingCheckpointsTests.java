@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerMembership;
@@ -36,7 +37,7 @@ class MissingCheckpointsTests {
     /** M22. The checkpoints that a learner copied before it skipped part of the log may be useless afterwards. */
     @Test
     void aLearnerThatSkipsPartOfTheLogVouchesForNothingUntilItIsSettledAgain(@TempDir Path directory) throws Exception {
-        DeliveredLog log = new DeliveredLog(8, 1 << 20);
+        DeliveredLog log = Logs.inMemory(8, 1 << 20);
         log.nameLog(LOG);
         Membership own =
                 Membership.configured(Levels.OLDEST, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1);

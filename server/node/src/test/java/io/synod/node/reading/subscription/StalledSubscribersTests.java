@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.LogWatch;
+import io.synod.node.learner.log.Logs;
 import io.synod.node.reading.ReaderBudget;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -29,7 +30,7 @@ class StalledSubscribersTests {
     private static final int VALUES = 40;
     private static final String SENDING = "sending";
 
-    private final DeliveredLog log = new DeliveredLog(8, 4 << 20);
+    private final DeliveredLog log = Logs.inMemory(8, 4 << 20);
     private final ReaderBudget budget = new ReaderBudget(4 << 20, Duration.ZERO);
     private final Subscribers subscribers = new Subscribers(log, new LogWatch(log), 1_000, budget);
     private final Semaphore departures = new Semaphore(0);

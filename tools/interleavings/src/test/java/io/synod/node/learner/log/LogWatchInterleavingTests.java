@@ -8,9 +8,12 @@ import static io.synod.interleavings.Interleavings.together;
 
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ValueRun;
+import io.synod.node.learner.storage.MemoryLearnerStore;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.StorageId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +39,7 @@ class LogWatchInterleavingTests {
     @Test
     void anInstanceWakesEveryThreadThatWaitsForIt() throws Exception {
         check(() -> {
-            DeliveredLog log = new DeliveredLog(2, 1 << 20);
+            DeliveredLog log = newLog();
             together(() -> require(log.await(1, LONG), "the instance is there"),
                     () -> require(log.await(1, LONG), "the instance is there"), () -> log.append(FIRST));
         });
@@ -45,9 +48,9 @@ class LogWatchInterleavingTests {
     @Test
     void aFollowerOfAllValuesIsWokenByTheNextInstanceAndByTheEnd() throws Exception {
         check(() -> {
-            DeliveredLog log = new DeliveredLog(2, 1 << 20);
+            DeliveredLog log = newLog();
             LogWatch watch = shared(new LogWatch(log, Thread::new));
-            LogWatch.Follower follower = shared(watch.follow(Interest.ALL));
+            LogWatch.Follower follower = shared(watch.follow(new Interest(null, null, false, Long.MAX_VALUE, null)));
             together(() -> require(follower.await(START, LONG) != null, "the follower gets the instance"),
                     () -> log.append(FIRST));
             together(() -> require(follower.await(LogPosition.atStartOf(2), LONG) == null, "the log has ended"),
@@ -59,14 +62,19 @@ class LogWatchInterleavingTests {
     @Test
     void aFollowerOfOneSessionIsWokenByItsValueAndByTheClose() throws Exception {
         check(() -> {
-            DeliveredLog log = new DeliveredLog(2, 1 << 20);
+            DeliveredLog log = newLog();
             LogWatch watch = shared(new LogWatch(log, Thread::new));
-            LogWatch.Follower follower = shared(watch.follow(Interest.of(SESSION, null)));
+            LogWatch.Follower follower = shared(watch.follow(new Interest(SESSION, null, false, Long.MAX_VALUE, null)));
             log.append(FIRST);
             require(follower.await(START, LONG) != null, "the follower gets its value");
             together(() -> require(follower.await(LogPosition.atStartOf(2), LONG) == null, "the watch has ended"),
                     watch::close);
             end(watch, log);
         });
+    }
+
+    private static DeliveredLog newLog() {
+        return new DeliveredLog(2, 1 << 20, new MemoryLearnerStore(StorageId.UNKNOWN), null, new LogSources() {},
+                Erasures::new);
     }
 }
