@@ -425,17 +425,13 @@ public final class CheckpointStore {
         return catalog.ofAllLogs().stream().map(Entry::contents);
     }
 
-    private Stream<Checkpoint> ofLog() {
-        return catalog.all(logId.get()).stream().map(Entry::contents);
-    }
-
     private Stream<Checkpoint> of(String name) {
         return catalog.all(logId.get(), name).stream().map(Entry::contents);
     }
 
     /** The checkpoints of all names, the oldest first. */
     public List<Checkpoint> all() {
-        return ofLog().toList();
+        return catalog.all(logId.get()).stream().map(Entry::contents).toList();
     }
 
     /** Returns the checkpoints of a name, the oldest first. The empty name selects the checkpoints without a name. */
@@ -468,7 +464,7 @@ public final class CheckpointStore {
 
     /** The newest checkpoint of any name at or below an instance that {@link #hasState}; null if there is none. */
     public @Nullable Checkpoint atOrBelow(long instance) {
-        return ofLog().filter(checkpoint -> checkpoint.instance() <= instance && hasState(checkpoint))
+        return all().stream().filter(checkpoint -> checkpoint.instance() <= instance && hasState(checkpoint))
                 .reduce((earlier, later) -> later)
                 .orElse(null);
     }

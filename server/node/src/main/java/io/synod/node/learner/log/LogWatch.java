@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.LogPosition;
+import io.synod.runtime.thread.Threads;
 import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadFactory;
@@ -40,7 +41,6 @@ public final class LogWatch implements AutoCloseable {
      */
     private static final long PAUSED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long END_MILLIS_MAX = 1_000;
     private static final int VALUES_A_SCAN = 8_192;
     private static final long BYTES_A_SCAN = 16L << 20;
 
@@ -268,12 +268,8 @@ public final class LogWatch implements AutoCloseable {
     /** Waits for the end of the watch's thread. It ends at once when the watch is closed. */
     public void awaitEnd() {
         Thread watcher = thread;
-        try {
-            if (watcher != null) {
-                watcher.join(END_MILLIS_MAX);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (watcher != null) {
+            Threads.awaitEnd(watcher);
         }
     }
 

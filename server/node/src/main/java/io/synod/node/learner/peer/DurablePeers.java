@@ -1,7 +1,6 @@
 package io.synod.node.learner.peer;
 
 import io.synod.protocol.LogId;
-import io.synod.runtime.thread.Scheduler;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.net.URI;
@@ -18,13 +17,11 @@ public final class DurablePeers {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final PeerCalls calls;
-    private final Scheduler scheduler;
     private final HedgedCalls hedged;
 
     public DurablePeers(PeerCalls calls) {
         this.calls = calls;
-        this.scheduler = calls.scheduler();
-        this.hedged = new HedgedCalls(scheduler);
+        this.hedged = new HedgedCalls(calls.scheduler());
     }
 
     /**
@@ -51,13 +48,13 @@ public final class DurablePeers {
 
     private long awaitStored(URI peer, LogId log, long instance) throws IOException, InterruptedException {
         PeerSource source = calls.at(peer);
-        long begunNanos = scheduler.nanoTime();
+        long begunNanos = calls.scheduler().nanoTime();
         long stored = source.stored(log);
         while (stored < instance) {
-            if (scheduler.nanoTime() - begunNanos > LAG_NANOS_MAX) {
+            if (calls.scheduler().nanoTime() - begunNanos > LAG_NANOS_MAX) {
                 throw new IOException("it has stored only up to instance " + stored + " of " + instance);
             }
-            scheduler.sleep(PAUSE);
+            calls.scheduler().sleep(PAUSE);
             stored = source.stored(log);
         }
         return stored;
