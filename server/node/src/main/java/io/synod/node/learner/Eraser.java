@@ -69,7 +69,8 @@ final class Eraser implements AutoCloseable {
     private boolean isFailureTold;
 
     /** The loop must not run yet. */
-    Eraser(ErasureWalk walk, Maintenance maintenance, LearnerStore store, @Nullable CheckpointStore checkpoints, StoreCopies copies) throws IOException {
+    Eraser(ErasureWalk walk, Maintenance maintenance, LearnerStore store, @Nullable CheckpointStore checkpoints,
+            StoreCopies copies) throws IOException {
         this.maintenance = maintenance;
         this.walk = walk;
         this.scheduler = walk.scheduler();

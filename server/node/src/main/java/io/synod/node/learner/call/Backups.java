@@ -81,8 +81,8 @@ public final class Backups {
     private final Scheduler scheduler;
 
     /** @param inspection null for a learner in memory, which makes no copies */
-    public Backups(Owner owner, StoreCopies copies, DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints,
-            @Nullable StoreInspection inspection, Scheduler scheduler) {
+    public Backups(Owner owner, StoreCopies copies, DeliveredLog log, LearnerStore store,
+            @Nullable CheckpointStore checkpoints, @Nullable StoreInspection inspection, Scheduler scheduler) {
         this.scheduler = scheduler;
         this.owner = owner;
         this.inspection = inspection;

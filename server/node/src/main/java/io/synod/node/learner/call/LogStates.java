@@ -31,7 +31,8 @@ public final class LogStates {
     private final PositionStates states;
     private final Semaphore building = new Semaphore(1);
 
-    public LogStates(Learner role, Loop loop, DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints) {
+    public LogStates(Learner role, Loop loop, DeliveredLog log, LearnerStore store,
+            @Nullable CheckpointStore checkpoints) {
         this.role = role;
         this.loop = loop;
         this.log = log;
