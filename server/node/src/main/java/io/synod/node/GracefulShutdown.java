@@ -9,21 +9,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Tells a node's roles that the node is about to stop, and waits until they have passed their duties on. */
-final class GracefulShutdown implements Runnable {
+record GracefulShutdown(EventLoop loop, List<Role> roles) implements Runnable {
 
     private static final Logger log = Logger.of(GracefulShutdown.class);
 
     /** The roles give up sooner, unless the leader timeout is long or the loop hangs. */
     private static final long WAIT_SECONDS_MAX = 2;
     private static final long LOOK_MILLIS = 2;
-
-    private final EventLoop loop;
-    private final List<Role> roles;
-
-    GracefulShutdown(EventLoop loop, List<Role> roles) {
-        this.loop = loop;
-        this.roles = roles;
-    }
 
     @Override
     public void run() {

@@ -44,6 +44,7 @@ import io.synod.runtime.storage.MemoryStorage;
 import io.synod.runtime.storage.StorageEngine;
 import io.synod.runtime.thread.Threads;
 import io.synod.runtime.transport.Transport;
+import io.synod.storage.CommitTimes;
 import io.synod.storage.DiskProbe;
 import io.synod.storage.StoreUnusableException;
 import io.synod.udp.UdpEndpoint;
@@ -84,7 +85,6 @@ public final class ServerNode implements AutoCloseable {
 
     private final NodeCore core;
     private final UdpTransport transport;
-    private final Placement placement;
     private final StorageEngine storage;
     private final List<RolePart> parts = new ArrayList<>();
     private final Map<RoleType, DiskProbe> disks = new EnumMap<>(RoleType.class);
@@ -101,7 +101,6 @@ public final class ServerNode implements AutoCloseable {
     private ServerNode(NodeDescription description, UdpTransport transport, Placement placement, ServiceCalls calls,
             Deque<Runnable> stores) throws IOException {
         this.transport = transport;
-        this.placement = placement;
         this.stores = stores;
         NodeIdentity identity = new NodeIdentity(description);
 
@@ -124,29 +123,31 @@ public final class ServerNode implements AutoCloseable {
         Transport carrier = description.role() == NodeType.REPLICA
                 ? placement.host().attach(identity.nodeId(), placement.hasSockets() ? transport : null)
                 : transport;
-        Node node = new Node(settings(description, identity), roles, storage,
+        LoggedCommits commits = new LoggedCommits(storage, System::nanoTime);
+        Node node = new Node(settings(description, identity), roles, commits,
                 OutputSink.toAll(sinks), carrier, identity.secureRandom());
         notes.replayTo(node);
         EventLoop loop =
                 new EventLoop(node, carrier, System::nanoTime, description.properties().get(MAILBOX_TASKS_MAX));
-        storage.attach(new LoggedCommits(loop));
+        CommitTimes commitTimes = new CommitTimes();
+        commits.attach(loop, commitTimes);
         transport.peers().setSilence(peer -> node.silentNanos(peer, System.nanoTime()));
         this.core = new NodeCore(description, identity, node, loop,
                 new KeyFollower(description.keys(), node, loop, new KeyLog()), placement);
 
         if (acceptor != null) {
-            parts.add(new AcceptorPart(core, acceptor));
+            parts.add(AcceptorPart.of(core, acceptor, commitTimes));
         }
         LearnerPart learnerPart = learner == null ? null : new LearnerPart(LearnerHost.of(core, calls), learner);
         if (proposer != null) {
             HoldingSurvey survey = new HoldingSurvey(core, calls, learnerPart);
-            parts.add(new ProposerPart(core, proposer, transport.peers(), survey::ask));
+            parts.add(ProposerPart.of(core, proposer, transport.peers(), survey::ask));
         }
         if (learnerPart != null) {
             parts.add(learnerPart);
         }
         if (client != null) {
-            parts.add(new ClientPart(description, node, loop, client, new RemoteLearners(core, calls, null)));
+            parts.add(ClientPart.of(description, node, loop, client, new RemoteLearners(core, calls, null)));
         }
         List<RoleProbe<?>> probes = new ArrayList<>();
         for (RolePart part : parts) {
@@ -310,7 +311,7 @@ public final class ServerNode implements AutoCloseable {
         for (RolePart part : parts) {
             part.start();
         }
-        if (placement.hasSockets()) {
+        if (placement().hasSockets()) {
             transport.peers().start();
             dropLog.start();
             StartLog.write(core, transport);
@@ -396,7 +397,7 @@ public final class ServerNode implements AutoCloseable {
 
     /** Where the node is, and so where clients of this process that reach a replica in memory must be. */
     public Placement placement() {
-        return placement;
+        return core.placement();
     }
 
     /** Returns the pools of what the callers of this node share. */

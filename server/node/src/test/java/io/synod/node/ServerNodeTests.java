@@ -12,6 +12,7 @@ import io.synod.node.status.NodeViews;
 import io.synod.protocol.RoleType;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.storage.CommitReports;
+import io.synod.runtime.storage.StorageEngine;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mockito.ArgumentCaptor;
 
 @Timeout(60)
 class ServerNodeTests {
@@ -124,8 +126,12 @@ class ServerNodeTests {
     void aFailedCommitIsInTheLogOnceWithItsTraceAndIsPassedOn() {
         CommitReports loop = mock(CommitReports.class);
         IOException cause = new IOException("the disk is gone");
+        StorageEngine store = mock(StorageEngine.class);
+        ArgumentCaptor<CommitReports> reports = ArgumentCaptor.forClass(CommitReports.class);
+        new LoggedCommits(store, System::nanoTime).attach(loop, _ -> {});
+        verify(store).attach(reports.capture());
 
-        new LoggedCommits(loop).commitFailed(1, cause);
+        reports.getValue().commitFailed(1, cause);
 
         verify(loop).commitFailed(1, cause);
         assertThat(logged.text()).containsOnlyOnce("Commit 1 failed").containsPattern("the disk is gone\\R\\s+at ");

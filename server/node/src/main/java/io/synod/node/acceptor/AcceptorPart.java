@@ -18,7 +18,6 @@ import io.synod.cluster.property.StorageKind;
 import io.synod.node.acceptor.storage.AcceptorStore;
 import io.synod.node.acceptor.storage.DurableAcceptorStore;
 import io.synod.node.acceptor.storage.MemoryAcceptorStore;
-import io.synod.node.acceptor.storage.TimedAcceptorStore;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.NodeIdentity;
@@ -36,29 +35,20 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The acceptor of a node, with its store and the watches of its disk. Thread-safe. */
-public final class AcceptorPart implements RolePart {
+public record AcceptorPart(AcceptorStore store, CommitTimes commitTimes, Rejoins rejoins, RoleProbe<AcceptorView> probe,
+        OutputSink outputs, Purges purges, List<DiskWatch> watches) implements RolePart {
 
     /** An acceptor that was recovered from its store, before its node exists. */
-    public record Recovered(Acceptor role, AcceptorStore store, CommitTimes commitTimes) {}
+    public record Recovered(Acceptor role, AcceptorStore store) {}
 
-    private final Recovered acceptor;
-    private final AcceptorProbe probe;
-    private final AcceptorStatusLogger statusLogger;
-    private final Purges purges;
-    private final Rejoins rejoins;
-    private final List<DiskWatch> watches;
-
-    public AcceptorPart(NodeCore core, Recovered acceptor) {
+    public static AcceptorPart of(NodeCore core, Recovered acceptor, CommitTimes commitTimes) {
         Acceptor role = acceptor.role();
         EventLoop loop = core.loop();
-        this.acceptor = acceptor;
-        this.probe = new AcceptorProbe(role);
-        this.statusLogger =
+        OutputSink statusLogger =
                 new AcceptorStatusLogger(core.description().id(), core.statusLog(AcceptorStatusLogger.class));
-        this.purges = new Purges(role, acceptor.store()::purge, loop, Scheduler.SYSTEM);
-        this.rejoins = new Rejoins(loop, role);
+        Purges purges = new Purges(role, acceptor.store()::purge, loop, Scheduler.SYSTEM);
         long freeBytesMin = core.description().properties().get(ACCEPTOR_FREE_BYTES_MIN);
-        this.watches = List.of(
+        List<DiskWatch> watches = List.of(
                 new DiskWatch(ACCEPTOR_FREE_BYTES_MIN.name(), "the acceptor refuses new instances",
                         acceptor.store()::freeBytes, freeBytesMin, Scheduler.SYSTEM,
                         nearlyFull -> loop.execute((now, effects) -> role.diskNearlyFull(nearlyFull))),
@@ -67,6 +57,8 @@ public final class AcceptorPart implements RolePart {
                         "the acceptor trims what " + QUORUM_TRIM_MIN + " learners hold", acceptor.store()::freeBytes,
                         2 * freeBytesMin, Scheduler.SYSTEM,
                         low -> loop.execute((now, effects) -> role.diskLow(low))));
+        return new AcceptorPart(acceptor.store(), commitTimes, new Rejoins(core, role), new AcceptorProbe(role),
+                OutputSink.toAll(List.of(statusLogger, purges)), purges, watches);
     }
 
     /**
@@ -94,13 +86,12 @@ public final class AcceptorPart implements RolePart {
 
     private static Recovered open(StorageKind kind, NodeDescription description, NodeIdentity identity,
             Consumer<Runnable> closeLater) {
-        CommitTimes commitTimes = new CommitTimes();
-        AcceptorStore store = new TimedAcceptorStore(switch (kind) {
+        AcceptorStore store = switch (kind) {
             case DURABLE -> new DurableAcceptorStore(description.acceptorDirectory(), description.cluster().name(),
                     description.id(), identity.drawStorageId(), identity.secureRandom(),
                     description.has(RoleType.PROPOSER) ? description.id() : -1);
             case MEMORY -> new MemoryAcceptorStore(identity.drawStorageId());
-        }, System::nanoTime, commitTimes);
+        };
         closeLater.accept(store::close);
         AcceptorRecovery recovery = store.recover();
         long span = recovery.highest() - recovery.trimPoint();
@@ -110,7 +101,7 @@ public final class AcceptorPart implements RolePart {
         }
         Acceptor acceptor = new Acceptor(settings(description), recovery, identity.newRandom());
         acceptor.useWallClock(nowNanos -> System.currentTimeMillis());
-        return new Recovered(acceptor, store, commitTimes);
+        return new Recovered(acceptor, store);
     }
 
     static AcceptorSettings settings(NodeDescription description) {
@@ -134,28 +125,6 @@ public final class AcceptorPart implements RolePart {
         Levels spoken = SpokenLevels.ofThisProcess();
         return configured != null ? configured
                 : description.continuation() == null ? spoken.highest() : spoken.lowest();
-    }
-
-    public AcceptorStore store() {
-        return acceptor.store();
-    }
-
-    public CommitTimes commitTimes() {
-        return acceptor.commitTimes();
-    }
-
-    public Rejoins rejoins() {
-        return rejoins;
-    }
-
-    @Override
-    public RoleProbe<AcceptorView> probe() {
-        return probe;
-    }
-
-    @Override
-    public OutputSink outputs() {
-        return OutputSink.toAll(List.of(statusLogger, purges));
     }
 
     @Override

@@ -8,15 +8,7 @@ import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
 
 /** Logs each change of the acceptor's status or of the condition that the acceptor waits for. */
-final class AcceptorStatusLogger implements OutputSink {
-
-    private final Logger log;
-    private final int id;
-
-    AcceptorStatusLogger(int id, Logger log) {
-        this.log = log;
-        this.id = id;
-    }
+record AcceptorStatusLogger(int id, Logger log) implements OutputSink {
 
     @Override
     public void accept(Output output) {

@@ -6,26 +6,22 @@ import io.synod.acceptor.view.RejoinRemedy;
 import io.synod.acceptor.view.RejoinView;
 import io.synod.answer.ProblemType;
 import io.synod.answer.RejoinStatus;
+import io.synod.node.part.NodeCore;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.message.AcceptorBeacon;
-import io.synod.runtime.loop.EventLoop;
-import io.synod.runtime.loop.LoopUnavailableException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Lets an operator bring back an acceptor that has lost its state (rule S10). Any thread but the loop's may call. */
 public final class Rejoins {
 
-    private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
-
     private record Answer(@Nullable String obstacle, RejoinStatus standing, RejoinRemedy remedy) {}
 
-    private final EventLoop loop;
+    private final NodeCore core;
     private final Acceptor acceptor;
 
-    Rejoins(EventLoop loop, Acceptor acceptor) {
-        this.loop = loop;
+    Rejoins(NodeCore core, Acceptor acceptor) {
+        this.core = core;
         this.acceptor = acceptor;
     }
 
@@ -56,15 +52,11 @@ public final class Rejoins {
     }
 
     private Answer ask(boolean rejoin) {
-        try {
-            return loop.call((nowNanos, effects) -> {
-                String obstacle = rejoin ? acceptor.rejoin(nowNanos, effects) : null;
-                AcceptorView view = acceptor.view(nowNanos);
-                return new Answer(obstacle, standing(view), view.rejoin().remedy());
-            }, ANSWER_NANOS_MAX);
-        } catch (LoopUnavailableException e) {
-            throw ProblemException.unavailable(e);
-        }
+        return core.call((nowNanos, effects) -> {
+            String obstacle = rejoin ? acceptor.rejoin(nowNanos, effects) : null;
+            AcceptorView view = acceptor.view(nowNanos);
+            return new Answer(obstacle, standing(view), view.rejoin().remedy());
+        });
     }
 
     private static RejoinStatus standing(AcceptorView view) {

@@ -33,22 +33,17 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The client of a node, through which other threads submit values. Thread-safe. */
-public final class ClientPart implements RolePart {
-
-    private final ClientSettings settings;
-    private final ClientProbe probe;
-    private final ClientStatusLogger statusLogger = new ClientStatusLogger();
-    private final Submissions submissions;
-    private final OldKeys oldKeys;
+public record ClientPart(ClientSettings settings, OldKeys oldKeys, Submissions submissions, RoleProbe<ClientView> probe)
+        implements RolePart {
 
     /** @param learners gives the learners that are asked about streams */
-    public ClientPart(NodeDescription description, Node node, EventLoop loop, Client role,
+    public static ClientPart of(NodeDescription description, Node node, EventLoop loop, Client role,
             Supplier<List<StreamCalls>> learners) {
-        this.settings = settings(description);
-        this.oldKeys = new OldKeys(learners, new LearnerPing(node, loop), settings.deadlineNanos());
-        this.probe = new ClientProbe(role, description.quorums());
-        this.submissions =
+        ClientSettings settings = settings(description);
+        OldKeys oldKeys = new OldKeys(learners, new LearnerPing(node, loop), settings.deadlineNanos());
+        Submissions submissions =
                 new Submissions(role, loop, settings.deadlineNanos(), () -> node.memberships().logId(), learners);
+        return new ClientPart(settings, oldKeys, submissions, new ClientProbe(role, description.quorums()));
     }
 
     /**
@@ -93,26 +88,9 @@ public final class ClientPart implements RolePart {
                 .withResendNanos(resendMin.toNanos(), resendMax.toNanos());
     }
 
-    public ClientSettings settings() {
-        return settings;
-    }
-
-    public OldKeys oldKeys() {
-        return oldKeys;
-    }
-
-    public Submissions submissions() {
-        return submissions;
-    }
-
-    @Override
-    public RoleProbe<ClientView> probe() {
-        return probe;
-    }
-
     @Override
     public OutputSink outputs() {
-        return OutputSink.toAll(List.of(submissions, statusLogger));
+        return OutputSink.toAll(List.of(submissions, new ClientStatusLogger()));
     }
 
     @Override

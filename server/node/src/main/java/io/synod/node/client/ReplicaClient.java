@@ -29,7 +29,7 @@ public final class ReplicaClient implements AutoCloseable {
     public ReplicaClient(NodeDescription replica, Placement placement, Supplier<List<StreamCalls>> learners) {
         Client role = new Client(ClientPart.settings(replica), ClientNode.newRandom());
         this.node = placement.newClient(replica, role);
-        this.part = new ClientPart(replica, node.node(), node.loop(), role, learners);
+        this.part = ClientPart.of(replica, node.node(), node.loop(), role, learners);
         this.views = new NodeViews(node.loop(), node.node(), List.of(part.probe()));
         node.addOutputs(part.outputs());
     }

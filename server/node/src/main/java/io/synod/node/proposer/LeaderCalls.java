@@ -2,15 +2,13 @@ package io.synod.node.proposer;
 
 import io.synod.answer.JsonDoc;
 import io.synod.answer.ProblemType;
+import io.synod.node.part.NodeCore;
 import io.synod.node.problem.ProblemException;
 import io.synod.proposer.HandOverEnded;
 import io.synod.proposer.Proposer;
 import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
-import io.synod.runtime.loop.EventLoop;
-import io.synod.runtime.loop.LoopUnavailableException;
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -20,23 +18,23 @@ import org.jspecify.annotations.Nullable;
 /** Asks the leader to hand over to the proposer that an operator names. Any thread but the loop's may call. */
 public final class LeaderCalls implements OutputSink {
 
-    private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     private static final int HAND_OVER_TIMEOUTS_MAX = 4;
 
     /** The answer to a hand-over that has succeeded. */
     @JsonDoc(name = "Leader")
     public record Leader(@JsonDoc("The id of the proposer that leads now") int leader) {}
 
-    private final EventLoop loop;
+    private final NodeCore core;
     private final Proposer proposer;
     private final long endNanosMax;
     /** Where a caller awaits the end of the hand-over under way. Only the loop's thread uses this field. */
     private @Nullable BlockingQueue<HandOverEnded> waiting;
 
-    LeaderCalls(EventLoop loop, Proposer proposer, Duration leaderTimeout) {
-        this.loop = loop;
+    LeaderCalls(NodeCore core, Proposer proposer) {
+        this.core = core;
         this.proposer = proposer;
-        this.endNanosMax = HAND_OVER_TIMEOUTS_MAX * leaderTimeout.toNanos() + ANSWER_NANOS_MAX;
+        this.endNanosMax = HAND_OVER_TIMEOUTS_MAX * core.description().timing().leaderTimeout().toNanos()
+                + NodeCore.ANSWER_NANOS_MAX;
     }
 
     /**
@@ -53,12 +51,7 @@ public final class LeaderCalls implements OutputSink {
         }
         audit.accept("leader=" + id);
         BlockingQueue<HandOverEnded> answer = new ArrayBlockingQueue<>(1);
-        HandOverEnded ended;
-        try {
-            ended = loop.call((nowNanos, effects) -> begin(id, answer, nowNanos), ANSWER_NANOS_MAX);
-        } catch (LoopUnavailableException e) {
-            throw ProblemException.unavailable(e);
-        }
+        HandOverEnded ended = core.call((nowNanos, effects) -> begin(id, answer, nowNanos));
         ended = ended != null ? ended : answer.poll(endNanosMax, TimeUnit.NANOSECONDS);
         if (ended == null || ended.result() == HandOverEnded.Result.NOT_ELECTED) {
             throw new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN,

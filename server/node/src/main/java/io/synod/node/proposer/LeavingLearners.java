@@ -10,8 +10,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the learners what they hold before one of them leaves, and lets a {@link RemovalGuard} judge. Thread-safe. */
-public final class LeavingLearners {
+/**
+ * Asks the learners what they hold before one of them leaves, and lets a {@link RemovalGuard} judge. Thread-safe.
+ *
+ * @param presumesDisks whether a learner that does not answer is taken to have a disk
+ */
+public record LeavingLearners(Survey survey, boolean presumesDisks) {
 
     private static final Logger log = Logger.of(LeavingLearners.class);
 
@@ -20,15 +24,6 @@ public final class LeavingLearners {
     public interface Survey {
         /** Returns the holdings of those learners that answer in time. A learner that moves is asked where it goes. */
         Map<NodeId, Holding> ask(Membership present, Membership next) throws InterruptedException;
-    }
-
-    private final Survey survey;
-    private final boolean presumesDisks;
-
-    /** @param presumesDisks whether a learner that does not answer is taken to have a disk */
-    LeavingLearners(Survey survey, boolean presumesDisks) {
-        this.survey = survey;
-        this.presumesDisks = presumesDisks;
     }
 
     /** Returns the learners that a change removes or moves. */

@@ -4,6 +4,7 @@ import io.synod.answer.MemberInfo;
 import io.synod.answer.Members;
 import io.synod.answer.ProblemType;
 import io.synod.answer.ProposedChange;
+import io.synod.node.part.NodeCore;
 import io.synod.node.problem.ProblemException;
 import io.synod.proposer.MembersView;
 import io.synod.proposer.Proposer;
@@ -14,9 +15,7 @@ import io.synod.protocol.membership.MembershipChange;
 import io.synod.protocol.membership.MembershipChange.Place;
 import io.synod.protocol.membership.MembershipChange.RefusedException;
 import io.synod.protocol.membership.Memberships;
-import io.synod.runtime.Node;
-import io.synod.runtime.loop.EventLoop;
-import io.synod.runtime.loop.LoopUnavailableException;
+import io.synod.runtime.setup.NodeSettings;
 import io.synod.udp.address.PeerAddress;
 import io.synod.udp.address.PeerDirectory;
 import java.util.ArrayList;
@@ -28,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /** Shows an operator the cluster's members, and asks the leader to change them. Any thread but the loop's may call. */
 public final class MemberCalls {
 
-    private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     /** A node that was just started may take this long to be heard. */
     private static final long HEAR_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     private static final long LOOK_MILLIS = 50;
@@ -43,16 +41,14 @@ public final class MemberCalls {
     /** The proposer would make the change, but the learners must first be asked what they hold. */
     private record Checked(Membership present, Membership next, long trimmed) implements Attempt {}
 
-    private final EventLoop loop;
-    private final Node node;
+    private final NodeCore core;
     private final Proposer proposer;
     private final PeerDirectory peers;
     private final LeavingLearners leaving;
 
-    MemberCalls(EventLoop loop, Node node, Proposer proposer, PeerDirectory peers, LeavingLearners leaving) {
+    MemberCalls(NodeCore core, Proposer proposer, PeerDirectory peers, LeavingLearners leaving) {
         this.leaving = leaving;
-        this.loop = loop;
-        this.node = node;
+        this.core = core;
         this.proposer = proposer;
         this.peers = peers;
     }
@@ -63,11 +59,7 @@ public final class MemberCalls {
      * @throws ProblemException if the loop does not answer
      */
     public Members members() {
-        try {
-            return shown(loop.call((nowNanos, effects) -> proposer.members(nowNanos), ANSWER_NANOS_MAX));
-        } catch (LoopUnavailableException e) {
-            throw ProblemException.unavailable(e);
-        }
+        return shown(core.call((nowNanos, effects) -> proposer.members(nowNanos)));
     }
 
     /**
@@ -86,9 +78,10 @@ public final class MemberCalls {
     public ProposedChange change(@Nullable String put, @Nullable String remove, @Nullable Integer phase1,
             @Nullable Integer phase2, @Nullable Integer level, boolean mayLoseLog, Consumer<String> audit)
             throws InterruptedException {
-        if (level != null && !node.settings().levels().speaks(level)) {
-            throw ProblemException.conflict(ProblemType.MEMBERS_STAY, node.settings().nodeId() + " speaks "
-                    + node.settings().levels().inWords() + ", and no protocol level " + level);
+        NodeSettings settings = core.node().settings();
+        if (level != null && !settings.levels().speaks(level)) {
+            throw ProblemException.conflict(ProblemType.MEMBERS_STAY, settings.nodeId() + " speaks "
+                    + settings.levels().inWords() + ", and no protocol level " + level);
         }
         MembershipChange change;
         try {
@@ -99,18 +92,13 @@ public final class MemberCalls {
         audit.accept("put=" + change.put().stream().map(place -> place.node() + "=" + place.address()).toList()
                 + " remove=" + change.removed() + (level == null ? "" : " level=" + level)
                 + (mayLoseLog ? " confirmed" : ""));
-        try {
-            return propose(change, mayLoseLog);
-        } catch (LoopUnavailableException e) {
-            throw ProblemException.unavailable(e);
-        }
+        return propose(change, mayLoseLog);
     }
 
     /** Proposes the change, again and again while a node that must be heard has not answered. */
     private ProposedChange propose(MembershipChange change, boolean mayLoseLog) throws InterruptedException {
         long endNanos = System.nanoTime() + HEAR_NANOS_MAX;
-        List<NodeId> notMoved =
-                loop.call((nowNanos, effects) -> proposer.notMoved(change.put(), nowNanos), ANSWER_NANOS_MAX);
+        List<NodeId> notMoved = core.call((nowNanos, effects) -> proposer.notMoved(change.put(), nowNanos));
         if (!notMoved.isEmpty()) {
             throw ProblemException.conflict(ProblemType.MEMBERS_STAY, notMoved.getFirst()
                     + " still runs at its old address, and the new one is no other name of that address: stop it there,"
@@ -150,9 +138,9 @@ public final class MemberCalls {
 
     /** @param clearedThrough the number of the last membership that learners may leave for */
     private Attempt attempt(MembershipChange change, int clearedThrough) {
-        return loop.call((nowNanos, effects) -> {
+        return core.call((nowNanos, effects) -> {
             change.put().stream().filter(place -> !place.address().isEmpty())
-                    .forEach(place -> node.expect(place.node(), place.address()));
+                    .forEach(place -> core.node().expect(place.node(), place.address()));
             try {
                 Membership present = proposer.members(nowNanos).members();
                 Membership next = proposer.check(change, nowNanos);
@@ -162,17 +150,17 @@ public final class MemberCalls {
             } catch (RefusedException e) {
                 return new Refused(e);
             }
-        }, ANSWER_NANOS_MAX);
+        });
     }
 
     /** Sends datagrams to the present addresses again, and returns the refusal. */
     private ProblemException giveUp(MembershipChange change, String why) {
-        return loop.call((nowNanos, effects) -> {
+        return core.call((nowNanos, effects) -> {
             Membership present = proposer.members(nowNanos).members();
-            change.put().forEach(place -> node.expect(place.node(), present.addressOf(place.node())));
+            change.put().forEach(place -> core.node().expect(place.node(), present.addressOf(place.node())));
             proposer.forgetProbes();
             return ProblemException.conflict(ProblemType.MEMBERS_STAY, why);
-        }, ANSWER_NANOS_MAX);
+        });
     }
 
     private List<Place> places(@Nullable String text) {

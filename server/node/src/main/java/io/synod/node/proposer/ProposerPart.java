@@ -30,7 +30,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The proposer of a node, which has no store. Thread-safe. */
-public final class ProposerPart implements RolePart {
+public record ProposerPart(MemberCalls members, LeaderCalls leader, RoleProbe<ProposerView> probe, OutputSink outputs)
+        implements RolePart {
 
     private static final Logger log = Logger.of(ProposerPart.class);
 
@@ -39,18 +40,14 @@ public final class ProposerPart implements RolePart {
      */
     private static final int UNDECIDED_MAX = Memberships.ALPHA - 1;
 
-    private final ProposerProbe probe;
-    private final ProposerStatusLogger statusLogger;
-    private final MemberCalls members;
-    private final LeaderCalls leader;
-
-    public ProposerPart(NodeCore core, Proposer role, PeerDirectory peers, LeavingLearners.Survey survey) {
-        this.probe = new ProposerProbe(role);
-        this.statusLogger =
+    public static ProposerPart of(NodeCore core, Proposer role, PeerDirectory peers, LeavingLearners.Survey survey) {
+        OutputSink statusLogger =
                 new ProposerStatusLogger(core.description().id(), core.statusLog(ProposerStatusLogger.class));
-        this.members = new MemberCalls(core.loop(), core.node(), role, peers, new LeavingLearners(survey,
+        MemberCalls members = new MemberCalls(core, role, peers, new LeavingLearners(survey,
                 core.description().properties().get(ACCEPTOR_STORAGE) == StorageKind.DURABLE));
-        this.leader = new LeaderCalls(core.loop(), role, core.description().timing().leaderTimeout());
+        LeaderCalls leader = new LeaderCalls(core, role);
+        return new ProposerPart(members, leader, new ProposerProbe(role),
+                OutputSink.toAll(List.of(statusLogger, leader)));
     }
 
     /**
@@ -95,23 +92,5 @@ public final class ProposerPart implements RolePart {
                 // A minimum that only follows from the trim quorum shrinks with the learners, as that quorum does.
                 .withChanges(new ProposerSettings.Changes(Memberships.ALPHA,
                         properties.find(QUORUM_TRIM_MIN) == null ? 1 : description.trimMin()));
-    }
-
-    public MemberCalls members() {
-        return members;
-    }
-
-    public LeaderCalls leader() {
-        return leader;
-    }
-
-    @Override
-    public RoleProbe<ProposerView> probe() {
-        return probe;
-    }
-
-    @Override
-    public OutputSink outputs() {
-        return OutputSink.toAll(List.of(statusLogger, leader));
     }
 }

@@ -10,15 +10,7 @@ import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
 
 /** Logs when the proposer gains or loses leadership, or meets another log. Candidacies are logged at debug level. */
-final class ProposerStatusLogger implements OutputSink {
-
-    private final Logger log;
-    private final int id;
-
-    ProposerStatusLogger(int id, Logger log) {
-        this.log = log;
-        this.id = id;
-    }
+record ProposerStatusLogger(int id, Logger log) implements OutputSink {
 
     @Override
     public void accept(Output output) {

@@ -1,30 +1,39 @@
 package io.synod.node.acceptor.storage;
 
+import io.synod.acceptor.state.AcceptedPages;
 import io.synod.acceptor.state.AcceptorProgress;
 import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.acceptor.state.AcceptorWrite;
+import io.synod.acceptor.state.StoredBatches;
+import io.synod.acceptor.state.UnreadableBatchException;
+import io.synod.protocol.message.AcceptedEntry;
 import io.synod.role.Write;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Commits an acceptor's writes to a loaded table, and purges the table. The class has no thread and no directory, so
- * the simulation runs it too. One thread at a time commits, and another thread may purge meanwhile.
+ * the simulation runs it too. One thread at a time commits, and another thread may purge meanwhile. The acceptor
+ * reads its batches back on the loop's thread, also during a commit.
  */
-public final class AcceptorRecords {
+public final class AcceptorRecords implements StoredBatches {
 
     private final AcceptorTable table;
-    private final TableBatches batches;
+    private final AcceptedPages atStart;
     private final AcceptorRecovery recovery;
     private final AcceptorProgress progress;
     private long lastCommit;
+    /** The number of batches that have become durable since the start. */
+    private final AtomicLong durable = new AtomicLong();
+    private boolean closed;
 
     /** @param loaded what the table has returned last */
     public AcceptorRecords(AcceptorTable table, AcceptorTable.Loaded loaded) {
         this.table = table;
-        this.batches = new TableBatches(table, loaded.accepted());
-        this.recovery = loaded.recovery().withStored(batches);
+        this.atStart = loaded.accepted();
+        this.recovery = loaded.recovery().withStored(this);
         this.progress = new AcceptorProgress(recovery);
         this.lastCommit = loaded.commit();
     }
@@ -55,7 +64,7 @@ public final class AcceptorRecords {
         }
         table.commit(lastCommit + 1, own);
         lastCommit++;
-        batches.durable(batches.durable() + accepted);
+        durable.addAndGet(accepted);
         return true;
     }
 
@@ -64,8 +73,30 @@ public final class AcceptorRecords {
         table.purge(trimPoint);
     }
 
+    @Override
+    public AcceptedPages atStart() {
+        return atStart;
+    }
+
+    @Override
+    public long durable() {
+        return durable.get();
+    }
+
+    @Override
+    public synchronized List<AcceptedEntry> read(long first, int bytesMax) {
+        if (closed) {
+            throw new UnreadableBatchException("the store is closed");
+        }
+        try {
+            return table.read(first, bytesMax);
+        } catch (IOException e) {
+            throw new UnreadableBatchException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
     /** Waits for a running read and refuses later reads, so that the table can be closed. */
-    void endReads() {
-        batches.close();
+    synchronized void endReads() {
+        closed = true;
     }
 }

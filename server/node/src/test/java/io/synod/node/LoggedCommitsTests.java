@@ -1,11 +1,13 @@
-package io.synod.node.acceptor.storage;
+package io.synod.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.acceptor.state.AcceptorRecovery;
+import io.synod.node.acceptor.storage.MemoryAcceptorStore;
 import io.synod.protocol.StorageId;
 import io.synod.role.Write;
 import io.synod.runtime.storage.CommitReports;
+import io.synod.runtime.storage.StorageEngine;
 import io.synod.runtime.storage.StorageState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,19 +16,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class TimedAcceptorStoreTests {
-
-    private static final AcceptorRecovery RECOVERED = AcceptorRecovery.empty(new StorageId(1, 2));
+class LoggedCommitsTests {
 
     /** A store that reports when it is told to. */
-    private static final class SlowStore implements AcceptorStore {
+    private static final class SlowStore implements StorageEngine {
         @Nullable
         CommitReports reports;
-
-        @Override
-        public AcceptorRecovery recover() {
-            return RECOVERED;
-        }
 
         @Override
         public void attach(CommitReports newReports) {
@@ -40,12 +35,6 @@ class TimedAcceptorStoreTests {
         public StorageState state() {
             return StorageState.MEMORY;
         }
-
-        @Override
-        public void purge(long trimPoint) {}
-
-        @Override
-        public void close() {}
     }
 
     private final List<String> reported = new ArrayList<>();
@@ -66,8 +55,8 @@ class TimedAcceptorStoreTests {
         long[] nowNanos = {100};
         List<Long> times = new ArrayList<>();
         SlowStore slow = new SlowStore();
-        TimedAcceptorStore store = new TimedAcceptorStore(slow, () -> nowNanos[0], times::add);
-        store.attach(loop);
+        LoggedCommits store = new LoggedCommits(slow, () -> nowNanos[0]);
+        store.attach(loop, times::add);
         CommitReports reports = Objects.requireNonNull(slow.reports);
 
         store.commit(1, List.of());
@@ -79,7 +68,6 @@ class TimedAcceptorStoreTests {
 
         assertThat(times).containsExactly(250L);
         assertThat(reported).containsExactly("committed 1", "failed 2 no space");
-        assertThat(store.recover()).isEqualTo(RECOVERED);
     }
 
     @Test
