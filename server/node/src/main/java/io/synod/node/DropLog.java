@@ -24,10 +24,7 @@ final class DropLog implements AutoCloseable {
     private static final Logger log = Logger.of(DropLog.class);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
 
-    private static final class Told {
-        long count;
-        long nanos;
-    }
+    private record Told(long count, long nanos) {}
 
     private final Node node;
     private final UdpEndpoint endpoint;
@@ -108,15 +105,10 @@ final class DropLog implements AutoCloseable {
 
     private void tell(String kind, long count, long nowNanos, LongConsumer line) {
         Told last = told.get(kind);
-        if (last == null) {
-            last = new Told();
-            last.nanos = nowNanos - LINE_NANOS;
-            told.put(kind, last);
-        }
-        if (count > last.count && nowNanos - last.nanos >= LINE_NANOS) {
-            line.accept(count - last.count);
-            last.count = count;
-            last.nanos = nowNanos;
+        long more = last == null ? count : count - last.count;
+        if (more > 0 && (last == null || nowNanos - last.nanos >= LINE_NANOS)) {
+            line.accept(more);
+            told.put(kind, new Told(count, nowNanos));
         }
     }
 }

@@ -7,13 +7,11 @@ import static io.synod.cluster.property.PaxosProperties.TOKENS_FILE;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.key.HttpToken;
 import io.synod.cluster.property.ConfigurationException;
-import io.synod.cluster.property.Property;
 import io.synod.cluster.property.PropertyValues;
 import io.synod.cluster.property.Setting;
 import io.synod.cluster.property.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,7 +53,7 @@ public final class HttpTokens {
 
     /** The file of entries; null if none is configured. */
     public static @Nullable Path file(PropertyValues properties) {
-        return file(TOKENS_FILE, properties.find(TOKENS_FILE));
+        return NodeDescription.path(properties, TOKENS_FILE, "a file");
     }
 
     /**
@@ -64,7 +62,7 @@ public final class HttpTokens {
      * @throws ConfigurationException if there is no such file, or no token in it
      */
     public static @Nullable Path ownFile(PropertyValues properties) {
-        Path file = file(HTTP_TOKEN_FILE, properties.find(HTTP_TOKEN_FILE));
+        Path file = NodeDescription.path(properties, HTTP_TOKEN_FILE, "a file");
         try {
             if (file != null && ServiceCalls.readToken(file).length() < HttpToken.CHARS_MIN) {
                 throw HTTP_TOKEN_FILE.refuse(file, "it holds no token; a token has " + HttpToken.CHARS_MIN
@@ -74,20 +72,6 @@ public final class HttpTokens {
             throw HTTP_TOKEN_FILE.refuse(file, "must be a file with one token: " + e.getMessage());
         }
         return file;
-    }
-
-    private static @Nullable Path file(Property<String> property, @Nullable String configured) {
-        if (configured == null) {
-            return null;
-        }
-        try {
-            if (!configured.isBlank()) {
-                return Path.of(configured).toAbsolutePath();
-            }
-        } catch (InvalidPathException e) {
-            // An invalid path is refused below, as an empty path is.
-        }
-        throw property.refuse(configured, "must be the path of a file");
     }
 
     /**

@@ -212,19 +212,25 @@ public record NodeDescription(PropertyValues properties, NodeType role, int id, 
     }
 
     private Path directory(Property<String> property, String usual, String owner) {
+        Path configured = path(properties, property,
+                "a directory for this " + owner + " only, such as /var/lib/synod/" + owner + "-0");
+        return configured == null ? Path.of("data", usual).toAbsolutePath() : configured.normalize();
+    }
+
+    /** Returns the absolute path that a property names; null if the property is not set. */
+    static @Nullable Path path(PropertyValues properties, Property<String> property, String what) {
         String configured = properties.find(property);
         if (configured == null) {
-            return Path.of("data", usual).toAbsolutePath();
+            return null;
         }
         try {
             if (!configured.isBlank()) {
-                return Path.of(configured).toAbsolutePath().normalize();
+                return Path.of(configured).toAbsolutePath();
             }
         } catch (InvalidPathException ignored) {
             // A path that cannot exist is refused below, as an empty one is.
         }
-        throw property.refuse(configured, "must be the path of a directory for this " + owner
-                + " only, such as /var/lib/synod/" + owner + "-0");
+        throw property.refuse(configured, "must be the path of " + what);
     }
 
     /** Checks the rules that the bounds of a single property cannot express. */

@@ -15,9 +15,7 @@ import io.synod.node.ServerNode;
 import io.synod.node.access.TokenVerifier;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.LogSummaries;
-import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
-import io.synod.node.sharing.Sharing;
 import io.synod.node.status.NodeViews;
 import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
@@ -33,7 +31,6 @@ import io.synod.runtime.Node;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.setup.NodeCounters.Count;
 import io.synod.udp.UdpEndpoint;
-import io.synod.udp.UdpTransport;
 import io.synod.udp.address.PeerDirectory;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,13 +54,7 @@ public final class NodeReport {
     private final ServerNode server;
     private final NodeDescription description;
     private final Node node;
-    private final EventLoop loop;
-    private final UdpEndpoint endpoint;
     private final PeerDirectory peers;
-    private final NodeViews views;
-    private final KeyFollower keys;
-    private final Sharing sharing;
-    private final @Nullable LearnerPart learner;
     private final Supplier<List<String>> clientServices;
     private final @Nullable TokenVerifier verifier;
 
@@ -74,33 +65,26 @@ public final class NodeReport {
     public NodeReport(ServerNode server, Supplier<List<String>> clientServices, @Nullable TokenVerifier verifier) {
         this.server = server;
         this.verifier = verifier;
-        NodeCore core = server.core();
-        UdpTransport transport = server.transport();
-        this.learner = core.description().has(RoleType.LEARNER) ? server.learner() : null;
         this.clientServices = clientServices;
-        this.description = core.description();
-        this.node = core.node();
-        this.loop = core.loop();
-        this.endpoint = transport.endpoint();
-        this.peers = transport.peers();
-        this.views = server.views();
-        this.keys = core.keys();
-        this.sharing = server.sharing();
+        this.description = server.core().description();
+        this.node = server.core().node();
+        this.peers = server.transport().peers();
     }
 
     public NodeDescriptor describe() {
-        NodeViews.Views current = views.current();
+        NodeViews.Views current = server.views().current();
         Map<String, Object> roles = new LinkedHashMap<>();
         if (current != null) {
             current.roles().forEach((role, view) -> roles.put(NodeDescriptor.keyOf(role), view));
         }
+        LearnerPart learner = description.has(RoleType.LEARNER) ? server.learner() : null;
         LogSummaries.Recent recent = learner == null ? null : learner.calls().summaries().recent();
         return new NodeDescriptor(nodeInfo(), clusterInfo(current), loopInfo(current), transportInfo(),
                 peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
                         .toList(),
                 current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles,
                 recent == null ? null : recent.summary(), learner == null ? null : learner.repairCalls().status(),
-                sharing.describe());
+                server.sharing().describe());
     }
 
     private NodeInfo nodeInfo() {
@@ -140,6 +124,7 @@ public final class NodeReport {
     }
 
     private LoopInfo loopInfo(NodeViews.@Nullable Views current) {
+        EventLoop loop = server.loop();
         Throwable failure = loop.failure();
         return new LoopInfo(loop.state().name().toLowerCase(Locale.ROOT), failure == null ? null : failure.toString(),
                 current == null ? null : current.storageFailure(), loop.rounds(), loop.mailboxTasks(),
@@ -156,6 +141,7 @@ public final class NodeReport {
                 rejected.put(reason.tag(), count);
             }
         }
+        UdpEndpoint endpoint = server.transport().endpoint();
         var counters = endpoint.counters();
         var drops = endpoint.kernelDrops();
         return new TransportInfo(endpoint.isOpen() ? endpoint.localAddress().toString() : null,
@@ -167,6 +153,7 @@ public final class NodeReport {
     }
 
     private KeyInfo keyInfo() {
+        KeyFollower keys = server.core().keys();
         KeyRing ring = keys.ring();
         return new KeyInfo(keys.sendingId(), ring == null ? List.of() : ring.keys().stream().map(SealKey::id).toList(),
                 node.counters().get(Count.OTHER_KEY), keys.problem(),

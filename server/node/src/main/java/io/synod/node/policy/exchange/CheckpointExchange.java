@@ -49,7 +49,8 @@ public final class CheckpointExchange {
     private final List<ExchangeEffect> effects = new ArrayList<>();
     private final Set<String> warnedMissing = new LinkedHashSet<>();
     private List<ExchangePeer> peers = List.of();
-    private CheckpointHoldings own = new CheckpointHoldings(LogId.UNKNOWN, 0, 1, new LinkedHashMap<>());
+    private CheckpointHoldings own =
+            new CheckpointHoldings(LogId.UNKNOWN, 0, 1, new LinkedHashMap<>(), new LinkedHashMap<>(), List.of());
     private long survey = 1;
     /** The survey whose lists settle the learner; 0 while the learner is settled. */
     private long settling = 1;

@@ -2,7 +2,6 @@ package io.synod.node.policy.exchange;
 
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,11 +17,6 @@ import java.util.Map;
  */
 public record CheckpointHoldings(LogId log, int membership, long first, Map<String, Long> newest,
         Map<String, Long> copies, List<String> lost) {
-
-    /** Describes a learner without copies. */
-    public CheckpointHoldings(LogId log, int membership, long first, Map<String, Long> newest) {
-        this(log, membership, first, newest, new LinkedHashMap<>(), List.of());
-    }
 
     /** Returns whether the learner has a copy that an offer supersedes, by its instance or else by its time. */
     boolean hasCopyBefore(CheckpointExchange.Offer offer) {

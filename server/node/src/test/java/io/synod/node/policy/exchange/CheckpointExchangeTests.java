@@ -37,8 +37,8 @@ class CheckpointExchangeTests {
 
     private List<ExchangeEffect> after(long nanos) {
         nowNanos += nanos;
-        return exchange.step(new CheckpointHoldings(log, membership, first, Map.copyOf(newest)), members, removed,
-                nowNanos);
+        return exchange.step(new CheckpointHoldings(log, membership, first, Map.copyOf(newest), Map.of(), List.of()),
+                members, removed, nowNanos);
     }
 
     private void asksBoth(long nanos) {
