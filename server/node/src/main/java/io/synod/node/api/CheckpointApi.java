@@ -51,6 +51,8 @@ public final class CheckpointApi {
     private static final Parameter IF_UNMODIFIED_SINCE = text(HEADER, "If-Unmodified-Since",
             "A date after which the checkpoint must not have been"
                     + " stored.");
+    private static final Call.Content STORED = json(CheckpointInfo.class,
+            "{'instance':1000,'logId':'00000000000abc12','time':'2026-01-02T03:04:05Z','bytes':4096}");
 
     public static final Call LIST = new Call("GET", "/api/checkpoints", "listCheckpoints", "List the checkpoints")
             .at(LEARNER).limitedByHandler()
@@ -66,46 +68,19 @@ public final class CheckpointApi {
                     BAD_REQUEST)
             .handledBy(served -> new CheckpointHandlers(served.learner().calls().checkpoints())::list);
 
-    public static final Call LATEST = new Call("GET", "/api/checkpoints/latest", "fetchLatestCheckpoint",
-            "Fetch the newest checkpoint")
-            .at(LEARNER).limitedBy(request -> request.rights().requireCheckpointLookup(request.text("name")))
-            .parameter(NAME)
-            .answer(200,
-                    "The application's bytes; the headers Synod-Instance and Synod-Log say of where, and ETag names"
-                            + " them. The log continues after that instance.",
-                    bytes(Call.BYTES))
-            .answer(304, "If-None-Match names what is there")
+    public static final Call LATEST = download(
+            new Call("GET", "/api/checkpoints/latest", "fetchLatestCheckpoint", "Fetch the newest checkpoint"))
+            .limitedBy(request -> request.rights().requireCheckpointLookup(request.text("name")))
             .problem(400, "The name is too long", "name is 'aaa...'; must have at most 100 bytes in UTF-8",
                     BAD_REQUEST)
             .problem(404, "There is none", "there is no checkpoint", NO_CHECKPOINT)
-            .problem(409, "This learner keeps nothing on disk",
-                    "this learner keeps nothing on disk (paxos.learner.storage=memory)", NO_STORE)
-            .parameter(IF_NONE_MATCH).parameter(IF_MODIFIED_SINCE).parameter(IF_UNMODIFIED_SINCE)
-            .problem(412, "The checkpoint is newer than If-Unmodified-Since allows",
-                    "the checkpoint at instance 1000 is not as the request asks; its ETag is"
-                            + " \"00000000000abc12-1767323045000\"",
-                    PRECONDITION_FAILED)
             .handledBy(served -> new CheckpointHandlers(served.learner().calls().checkpoints())::latest);
 
-    public static final Call FETCH = new Call("GET", "/api/checkpoints/{instance}", "fetchCheckpoint",
-            "Fetch a checkpoint")
-            .at(LEARNER).limitedBy(request -> request.rights().requireCheckpoint(Access.READ, request.text("name")))
-            .parameter(INSTANCE)
-            .parameter(NAME)
-            .answer(200,
-                    "The application's bytes; the headers Synod-Instance and Synod-Log say of where, and ETag names"
-                            + " them. The log continues after that instance.",
-                    bytes(Call.BYTES))
-            .answer(304, "If-None-Match names what is there")
+    public static final Call FETCH = download(
+            new Call("GET", "/api/checkpoints/{instance}", "fetchCheckpoint", "Fetch a checkpoint").parameter(INSTANCE))
+            .limitedBy(request -> request.rights().requireCheckpoint(Access.READ, request.text("name")))
             .problem(400, "Not an instance", "instance is 'abc'; must be a whole number from 1", BAD_REQUEST)
             .problem(404, "There is none", "there is no checkpoint at instance 1000", NO_CHECKPOINT)
-            .problem(409, "This learner keeps nothing on disk",
-                    "this learner keeps nothing on disk (paxos.learner.storage=memory)", NO_STORE)
-            .parameter(IF_NONE_MATCH).parameter(IF_MODIFIED_SINCE).parameter(IF_UNMODIFIED_SINCE)
-            .problem(412, "The checkpoint is newer than If-Unmodified-Since allows",
-                    "the checkpoint at instance 1000 is not as the request asks; its ETag is"
-                            + " \"00000000000abc12-1767323045000\"",
-                    PRECONDITION_FAILED)
             .handledBy(served -> new CheckpointHandlers(served.learner().calls().checkpoints())::fetch);
 
     public static final Call STORE = new Call("PUT", "/api/checkpoints/{instance}", "storeCheckpoint",
@@ -120,12 +95,8 @@ public final class CheckpointApi {
                     "The id of the log that the checkpoint was made from. A learner of another log"
                             + " refuses the checkpoint. Without this header any learner takes it."))
             .body(bytes("*/*"))
-            .answer(200, "Stored likewise, in place of another checkpoint at that instance",
-                    json(CheckpointInfo.class,
-                            "{'instance':1000,'logId':'00000000000abc12','time':'2026-01-02T03:04:05Z','bytes':4096}"))
-            .answer(201, "Stored, durably and whole; ETag names what is there now",
-                    json(CheckpointInfo.class,
-                            "{'instance':1000,'logId':'00000000000abc12','time':'2026-01-02T03:04:05Z','bytes':4096}"))
+            .answer(200, "Stored likewise, in place of another checkpoint at that instance", STORED)
+            .answer(201, "Stored, durably and whole; ETag names what is there now", STORED)
             .problem(400, "Not an instance, or a part of a checkpoint (Content-Range)",
                     "instance is 'abc'; must be a whole number from 1", BAD_REQUEST)
             .problem(409,
@@ -174,6 +145,23 @@ public final class CheckpointApi {
             @JsonDoc("Whether this learner had the checkpoint; other learners delete it in any case") boolean found) {}
 
     private CheckpointApi() {}
+
+    private static Call download(Call call) {
+        return call.at(LEARNER)
+                .parameter(NAME)
+                .answer(200,
+                        "The application's bytes; the headers Synod-Instance and Synod-Log say of where, and ETag names"
+                                + " them. The log continues after that instance.",
+                        bytes(Call.BYTES))
+                .answer(304, "If-None-Match names what is there")
+                .problem(409, "This learner keeps nothing on disk",
+                        "this learner keeps nothing on disk (paxos.learner.storage=memory)", NO_STORE)
+                .parameter(IF_NONE_MATCH).parameter(IF_MODIFIED_SINCE).parameter(IF_UNMODIFIED_SINCE)
+                .problem(412, "The checkpoint is newer than If-Unmodified-Since allows",
+                        "the checkpoint at instance 1000 is not as the request asks; its ETag is"
+                                + " \"00000000000abc12-1767323045000\"",
+                        PRECONDITION_FAILED);
+    }
 
     /** Whoever may submit an object's commands decides the object's state anyway. */
     private static boolean isOfObject(Request request) {

@@ -30,7 +30,8 @@ public final class ConnectionApi {
             .at(LEARNER).unpublished().webSocket(byte[].class, byte[].class).limitedByHandler();
 
     static final List<Call> ALL = List.of(WEB_SOCKET,
-            call("/peer/subscription", "subscribeInConnection", "The delivered values, within a connection")
+            PeerApi.call("GET", "/peer/subscription", "subscribeInConnection",
+                    "The delivered values, within a connection")
                     .parameter(text(QUERY, "from", "Where to begin"))
                     .parameter(texts("stream", "Only the values of these streams"))
                     .parameter(text(QUERY, "object", "Only the values of this replicated object"))
@@ -45,7 +46,7 @@ public final class ConnectionApi {
                     .at(LEARNER).unpublished().takes(HttpRole.READER).revealsNoNames().unaudited()
                     .answer(200, "The connection has the new token")
                     .handledBy(served -> ConnectionToken::renew),
-            call("/peer/extent", "readExtent",
+            PeerApi.call("GET", "/peer/extent", "readExtent",
                     "The log's id, its first and last instance here, and the limit on values")
                     .revealsNoNames()
                     .handledBy(served -> request -> {
@@ -53,16 +54,13 @@ public final class ConnectionApi {
                         request.bytes(longs(log.logId().value(), log.first(), log.last(),
                                 served.node().core().description().valueBytesMax()));
                     }),
-            call("/peer/newest", "findNewestCheckpoint", "The newest checkpoint of a name that any learner has")
+            PeerApi.call("GET", "/peer/newest", "findNewestCheckpoint",
+                    "The newest checkpoint of a name that any learner has")
                     .parameter(text(QUERY, "name", "The name of the checkpoint").required())
                     .limitedBy(request -> request.rights().requireCheckpointLookup(request.text("name")))
                     .handledBy(served -> request -> request.bytes(newest(served.learner(), request.text("name")))));
 
     private ConnectionApi() {}
-
-    private static Call call(String path, String id, String summary) {
-        return new Call("GET", path, id, summary).at(LEARNER).unpublished().answer(200, summary, bytes(Call.BYTES));
-    }
 
     /**
      * Returns the instance and the age in milliseconds. The instance is 0 for none, and -1 without a disk. If another

@@ -42,6 +42,8 @@ final class ConsumerApi {
 
     private static final String PATH = "/api/consumers/";
     private static final String NAME = "The consumer: 1 to 255 bytes of UTF-8, without control characters";
+    private static final String NOT_OWNED =
+            "the consumer 'billing' is not owned at the epoch 1767323045678; claim it again";
     private static final String OF_OWNER = "'epoch':1767323045678";
     private static final Parameter OWNER = text(BODY, "owner",
             "Names one run of a process, and must be that of no other run. It has the form of a consumer's name")
@@ -83,7 +85,7 @@ final class ConsumerApi {
             call -> call.renew().withOnlyDue()))
             .describedAs("Succeeds after the lease's end too, unless the epoch has ended. With error or hung it says"
                     + " that the consumer is stuck, and without them that it is not.")
-            .unaudited().parameter(EPOCH.required()).problem(409, "The epoch has ended", fenced(), FENCED);
+            .unaudited().parameter(EPOCH.required()).problem(409, "The epoch has ended", NOT_OWNED, FENCED);
 
     private static final Call RELEASE = withFault(VALUE, change("release", "Give up a consumer",
             "'owner':'shop-1/7f3a'",
@@ -98,13 +100,13 @@ final class ConsumerApi {
             .describedAs("Keeps a reference to a value that the owner is about to pass without handling it. A value"
                     + " that is parked already is no longer due.")
             .unaudited().parameter(EPOCH.required())
-            .problem(409, "The epoch has ended, or too many values are parked (conflict)", fenced(), FENCED, CONFLICT);
+            .problem(409, "The epoch has ended, or too many values are parked (conflict)", NOT_OWNED, FENCED, CONFLICT);
 
     private static final Call UNPARK = change("unpark", "Forget a parked value that is handled",
             OF_OWNER + ",'position':'1:0'",
             call -> call.run(OwnerCalls.unpark(call.epoch(), call.value())).withOnlyDue())
             .unaudited().parameter(EPOCH.required()).parameter(VALUE.required())
-            .problem(409, "The epoch has ended", fenced(), FENCED);
+            .problem(409, "The epoch has ended", NOT_OWNED, FENCED);
 
     private static final Call RESET = change("reset", "Create or move a consumer", "'from':'earliest'",
             ConsumerRequest::reset)
@@ -143,10 +145,6 @@ final class ConsumerApi {
     static final List<Call> ALL = List.of(STATE, CLAIM, RENEW, RELEASE, PARK, UNPARK, RESET, DELETE, SKIP, RETRY);
 
     private ConsumerApi() {}
-
-    private static String fenced() {
-        return "the consumer 'billing' is not owned at the epoch 1767323045678; claim it again";
-    }
 
     private static Call change(String verb, String summary, String members, Step step) {
         String example = "{'name':'billing'" + (members.isEmpty() ? "" : ",") + members + "}";

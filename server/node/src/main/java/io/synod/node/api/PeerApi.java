@@ -140,7 +140,7 @@ final class PeerApi {
 
     private PeerApi() {}
 
-    private static Call call(String method, String path, String id, String summary) {
+    static Call call(String method, String path, String id, String summary) {
         return new Call(method, path, id, summary).at(LEARNER).unpublished().answer(200, summary, bytes(Call.BYTES));
     }
 

@@ -43,9 +43,7 @@ public final class SubmitApi {
                     + " ASCII, without spaces.")
             .with("pattern", "^[!-~]{1,64}$").example("order-4711");
 
-    public static final Call VALUE = new Call("POST", "/api/values", "submitValue", "Submit a value")
-            .at(CLIENT, LEARNER).takes(HttpRole.SUBMITTER).limitedBy(SubmitApi::requireWriter)
-            .notEmbedded(TAKES_NO_VALUES).unaudited().largeBody()
+    public static final Call VALUE = submission("/api/values", "submitValue", "Submit a value")
             .describedAs("The body is the value, whatever its content type. Answered when it is decided, or when it"
                     + " is certain that it will not be, or at the deadline. A learner hands it to the client-service"
                     + " that it is configured with. Under an Idempotency-Key the value is delivered once, at"
@@ -54,7 +52,6 @@ public final class SubmitApi {
                     + " traceparent and tracestate.")
             .curl("curl -d 'a value' {client}/api/values",
                     "curl -d '{\"seat\":7}' '{client}/api/values?stream=booking-17&header=type:Booked'")
-            .parameter(KEY)
             .parameter(texts("stream",
                     "A stream that the value belongs to; up to 8 times. A name has 1 to 255 bytes of"
                             + " UTF-8, without control characters, and does not end in an asterisk.")
@@ -73,10 +70,6 @@ public final class SubmitApi {
                     "Idempotency-Key is 'a b'; must be one header of 1 to 64 characters of printable ASCII, without"
                             + " spaces",
                     BAD_IDEMPOTENCY_KEY, BAD_REQUEST)
-            .problem(403, "A page of a foreign origin",
-                    "pages of https://elsewhere.example may change nothing here; paxos.learner.allowed-origins"
-                            + " allows them",
-                    FOREIGN_ORIGIN)
             .problem(409, "The value has streams or headers, and the cluster has no streams yet",
                     "the log is at protocol level 2, which has no streams: upgrade all servers, and run 'synod"
                             + " upgrade'. It is certainly not submitted.",
@@ -85,20 +78,9 @@ public final class SubmitApi {
                     "The value has 2000000 bytes; it must have at most 1048576 bytes (paxos.limits.value-bytes-max).",
                     TOO_LARGE)
             .problem(422, "The Idempotency-Key stands for another value; this one is not delivered",
-                    KEY_TAKEN, KEY_OF_ANOTHER_VALUE)
-            .problem(429, "Overloaded, and certainly not submitted",
-                    "Too many values wait at this client. It is certainly not submitted; try again later.", OVERLOADED)
-            .problem(503, "Certainly not submitted",
-                    "No proposer led until the deadline. It is certainly not submitted.", NOT_SUBMITTED)
-            .withMembers("{'reason':'NO_LEADER'}")
-            .problem(504, "Nobody knows: it may be decided",
-                    "The deadline passed; the value may be decided, or may yet be.", UNKNOWN)
-            .withMembers("{'session':'17/2','number':5}");
+                    KEY_TAKEN, KEY_OF_ANOTHER_VALUE);
 
-    public static final Call APPEND = new Call("POST", "/api/appends", "append",
-            "Append values atomically, on conditions")
-            .at(CLIENT, LEARNER).takes(HttpRole.SUBMITTER).limitedBy(SubmitApi::requireWriter)
-            .notEmbedded(TAKES_NO_VALUES).unaudited().largeBody()
+    public static final Call APPEND = submission("/api/appends", "append", "Append values atomically, on conditions")
             .describedAs("All values and moves of consumers take effect at one place of the log if every condition"
                     + " holds, and otherwise none does. A repeat under an Idempotency-Key of an append that held"
                     + " gets the first place, whatever its conditions say by then; a conflict does not use up the"
@@ -107,7 +89,6 @@ public final class SubmitApi {
             .curl("curl -H 'Content-Type: application/json' -d '{\"values\":[{\"value\":\"cancelled\","
                     + "\"streams\":[\"booking-17\",\"show-3\"],\"headers\":{\"type\":\"Cancelled\"}}],"
                     + "\"if\":[{\"stream\":\"booking-17\",\"unchangedSince\":\"52:0\"}]}' {client}/api/appends")
-            .parameter(KEY)
             .parameter(text(HEADER, Request.LOG_HEADER,
                     "The id of the log that the positions are of. It stands for logId if the body has none."))
             .body(
@@ -122,10 +103,6 @@ public final class SubmitApi {
                             + " beyond the end of the log; or the Idempotency-Key is not allowed (bad-idempotency-key)",
                     "a value has 9 streams; must have at most 8. Nothing is submitted.", BAD_REQUEST,
                     BAD_IDEMPOTENCY_KEY)
-            .problem(403, "A page of a foreign origin",
-                    "pages of https://elsewhere.example may change nothing here; paxos.learner.allowed-origins"
-                            + " allows them",
-                    FOREIGN_ORIGIN)
             .problem(409,
                     "A condition does not hold; or the positions are of another log (other-log), the log has 4,096"
                             + " consumers (too-many-consumers), or the cluster has no streams yet (not-upgraded)."
@@ -144,15 +121,7 @@ public final class SubmitApi {
                     "The value has 2000000 bytes; it must have at most 1048576 bytes (paxos.limits.value-bytes-max).",
                     TOO_LARGE)
             .problem(422, "The Idempotency-Key stands for other values or moves; nothing is delivered",
-                    KEY_TAKEN, KEY_OF_ANOTHER_VALUE)
-            .problem(429, "Overloaded, and certainly not submitted",
-                    "Too many values wait at this client. It is certainly not submitted; try again later.", OVERLOADED)
-            .problem(503, "Certainly not submitted",
-                    "No proposer led until the deadline. It is certainly not submitted.", NOT_SUBMITTED)
-            .withMembers("{'reason':'NO_LEADER'}")
-            .problem(504, "Nobody knows: it may be decided",
-                    "The deadline passed; the value may be decided, or may yet be.", UNKNOWN)
-            .withMembers("{'session':'17/2','number':5}");
+                    KEY_TAKEN, KEY_OF_ANOTHER_VALUE);
 
     public static final Call WEB_SOCKET = new Call("GET", "/ws/submit", "submitByWebSocket",
             "Submit many values by WebSocket")
@@ -194,6 +163,26 @@ public final class SubmitApi {
     static final List<Call> ALL = List.of(VALUE, APPEND, WEB_SOCKET);
 
     private SubmitApi() {}
+
+    private static Call submission(String path, String id, String summary) {
+        return new Call("POST", path, id, summary)
+                .at(CLIENT, LEARNER).takes(HttpRole.SUBMITTER).limitedBy(SubmitApi::requireWriter)
+                .notEmbedded(TAKES_NO_VALUES).unaudited().largeBody()
+                .parameter(KEY)
+                .problem(403, "A page of a foreign origin",
+                        "pages of https://elsewhere.example may change nothing here; paxos.learner.allowed-origins"
+                                + " allows them",
+                        FOREIGN_ORIGIN)
+                .problem(429, "Overloaded, and certainly not submitted",
+                        "Too many values wait at this client. It is certainly not submitted; try again later.",
+                        OVERLOADED)
+                .problem(503, "Certainly not submitted",
+                        "No proposer led until the deadline. It is certainly not submitted.", NOT_SUBMITTED)
+                .withMembers("{'reason':'NO_LEADER'}")
+                .problem(504, "Nobody knows: it may be decided",
+                        "The deadline passed; the value may be decided, or may yet be.", UNKNOWN)
+                .withMembers("{'session':'17/2','number':5}");
+    }
 
     /** The handlers check the names in each body and each frame. */
     private static void requireWriter(Request request) {
