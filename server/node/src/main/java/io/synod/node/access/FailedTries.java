@@ -3,7 +3,6 @@ package io.synod.node.access;
 import io.synod.udp.address.IpLiterals;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -24,14 +23,7 @@ public final class FailedTries {
     /**
      * Until when a source has failures left to recover from; it is used up when that is as far away as the burst takes.
      */
-    private final Map<String, Long> sources = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-            return size() > SOURCES_MAX;
-        }
-    };
+    private final LinkedHashMap<String, Long> sources = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Returns whether a source may present another wrong token before it is told to wait. */
     public synchronized boolean mayTry(String address, long nowNanos) {
@@ -45,6 +37,9 @@ public final class FailedTries {
         Long until = sources.get(source);
         long from = until == null || until - nowNanos < 0 ? nowNanos : until;
         sources.put(source, from + RECOVER_NANOS);
+        if (sources.size() > SOURCES_MAX) {
+            sources.pollFirstEntry();
+        }
     }
 
     public synchronized int size() {

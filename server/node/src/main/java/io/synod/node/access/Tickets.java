@@ -4,8 +4,8 @@ import io.synod.cluster.key.HttpToken;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -53,13 +53,10 @@ public final class Tickets {
 
     private void makeRoom(@Nullable Caller caller) {
         String name = name(caller);
-        long own = given.values().stream().filter(other -> name(other.caller()).equals(name)).count();
-        Iterator<Given> eldest = given.values().iterator();
-        while (own >= EACH_MAX && eldest.hasNext()) {
-            if (name(eldest.next().caller()).equals(name)) {
-                eldest.remove();
-                own--;
-            }
+        List<String> own = given.entrySet().stream().filter(other -> name(other.getValue().caller()).equals(name))
+                .map(Map.Entry::getKey).toList();
+        if (own.size() >= EACH_MAX) {
+            given.remove(own.getFirst());
         }
     }
 

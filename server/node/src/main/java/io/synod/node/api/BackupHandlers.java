@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Answers {@link OperatorApi#BACKUP} and {@link OperatorApi#BACKUP_FILE}. Thread-safe. */
-final class BackupHandlers {
+record BackupHandlers(Backups backups) {
 
     private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{0,18})-([0-9]{0,18})");
     private static final int RANGE_NOT_SATISFIABLE = 416;
@@ -24,12 +24,6 @@ final class BackupHandlers {
 
     /** The bytes of a file from {@code first} up to {@code end}, which is not included. */
     private record Range(long first, long end) {}
-
-    private final Backups backups;
-
-    BackupHandlers(Backups backups) {
-        this.backups = backups;
-    }
 
     void takeOrDrop(Request request) throws IOException, InterruptedException {
         String copy = request.text("copy");

@@ -9,8 +9,12 @@ import io.synod.node.reading.ReaderBudget;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 
-/** Answers a read whose whole answer lies in memory until it is sent, within the {@link ReaderBudget}. */
-final class BudgetedAnswers implements Handler {
+/**
+ * Answers a read whose whole answer lies in memory until it is sent, within the {@link ReaderBudget}.
+ *
+ * @param mediaType {@link Call#BYTES} or {@link Call#JSON}
+ */
+record BudgetedAnswers(ReaderBudget budget, String mediaType, Maker maker) implements Handler {
 
     /** An answer of this size fits into the buffers that its connection has anyway. */
     private static final int UNCOUNTED_BYTES_MAX = 8 << 10;
@@ -18,17 +22,6 @@ final class BudgetedAnswers implements Handler {
     /** Makes the body of an answer. It may be called twice for one request. */
     interface Maker {
         byte[] make(Request request) throws IOException, InterruptedException;
-    }
-
-    private final ReaderBudget budget;
-    private final String mediaType;
-    private final Maker maker;
-
-    /** @param mediaType {@link Call#BYTES} or {@link Call#JSON} */
-    BudgetedAnswers(ReaderBudget budget, String mediaType, Maker maker) {
-        this.budget = budget;
-        this.mediaType = mediaType;
-        this.maker = maker;
     }
 
     @Override

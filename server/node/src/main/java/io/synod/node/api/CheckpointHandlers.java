@@ -22,13 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the calls of {@link CheckpointApi}, with the conditional requests of RFC 9110, 13.2.2. Thread-safe. */
-public final class CheckpointHandlers {
-
-    private final CheckpointCalls calls;
-
-    public CheckpointHandlers(CheckpointCalls calls) {
-        this.calls = calls;
-    }
+public record CheckpointHandlers(CheckpointCalls calls) {
 
     public void list(Request request) throws IOException {
         Rights rights = request.rights();

@@ -97,12 +97,8 @@ record ConsumerRequest(Request request, LearnerPart learner) {
     }
 
     private static String name(String kind, String name) {
-        try {
-            StreamLimits.name(kind, name);
-            return name;
-        } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
-        }
+        var unused = ReadParameters.checked("", () -> StreamLimits.name(kind, name));
+        return name;
     }
 
     long epoch() throws IOException {

@@ -19,20 +19,15 @@ import java.util.List;
  */
 public final class HealthProbes {
 
-    private final ServerNode node;
-
-    private HealthProbes(ServerNode node) {
-        this.node = node;
-    }
+    private HealthProbes() {}
 
     /** Returns the handlers of {@link NodeApi#HEALTH} and {@link NodeApi#HEALTH_GROUP}. */
     public static List<Binding> of(ServerNode node) {
-        HealthProbes probes = new HealthProbes(node);
-        return List.of(new Binding(NodeApi.HEALTH, request -> probes.answer("readiness", request)),
-                new Binding(NodeApi.HEALTH_GROUP, request -> probes.answer(request.text("group"), request)));
+        return List.of(new Binding(NodeApi.HEALTH, request -> answer(node, "readiness", request)),
+                new Binding(NodeApi.HEALTH_GROUP, request -> answer(node, request.text("group"), request)));
     }
 
-    private void answer(String group, Request request) throws IOException {
+    private static void answer(ServerNode node, String group, Request request) throws IOException {
         boolean isUp = switch (group) {
             case "liveness" -> NodeProblems.ofLiveness(node).isEmpty();
             case "readiness" -> NodeProblems.ofReadiness(node).isEmpty();

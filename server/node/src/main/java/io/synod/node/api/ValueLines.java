@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * thread writes, and waits while the client does not read. A failure before the first line is answered as a problem.
  * After a later failure the last line is an object with the member {@code problem}.
  */
-final class ValueLines {
+final class ValueLines extends ValueMaker {
 
     /** A client that wants lines accepts this media type. */
     static final String MEDIA_TYPE = "application/x-ndjson";
@@ -40,47 +40,53 @@ final class ValueLines {
     private static final int INSUFFICIENT_STORAGE = 507;
     private static final int VALUES_A_READ = 1_000;
 
+    /** The JSON of a value that is read and not written yet. */
+    @SuppressWarnings("ArrayRecordComponent") // Lines are never compared.
+    private record Line(byte[] json, boolean continuesAppend) {}
+
+    private final Request request;
     private final DeliveredLog log;
-    private final Subscribers subscribers;
     private final long idleNanos;
+    private final ReadCursor cursor;
+    private final long lastInstance;
+    private final Queue<Line> lines = new ArrayDeque<>();
+    private long heldBytes;
+    private volatile boolean hasTokenEnded;
+    /** How many more values are written at most. */
+    private long left;
+    private long writtenNanos;
+    private boolean isInAppend;
+    private @Nullable String takenSession;
+    private long takenNumber;
+    private @Nullable OutputStream out;
 
-    ValueLines(DeliveredLog log, Subscribers subscribers, long idleNanos) {
-        this.idleNanos = idleNanos;
+    ValueLines(Request request, DeliveredLog log, long idleNanos) {
+        this.request = request;
         this.log = log;
-        this.subscribers = subscribers;
+        this.idleNanos = idleNanos;
+        ReadParameters given = new ReadParameters(request.query(), "from", "stream", "to", "limit", "follow", "client",
+                "log", "consumer", "epoch");
+        boolean follow = given.flag("follow");
+        // A log that grows faster than it is read would have no end.
+        long to = given.number("to", follow ? Long.MAX_VALUE : log.last(), 1, Long.MAX_VALUE);
+        this.cursor = new ReadCursor(log, given.read(follow ? ReadStart.Edge.LATEST : ReadStart.Edge.EARLIEST), false);
+        this.left = given.number("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE);
+        cursor.fence().admitDelivered();
+        cursor.requireSameLog();
+        this.lastInstance = follow ? to : Math.min(to, log.last());
+        this.writtenNanos = System.nanoTime();
     }
 
     /**
-     * What is to be written.
-     *
-     * @param to the last instance
-     * @param limit how many values at most
-     */
-    record Range(ReadCursor cursor, long to, long limit) {
-
-        static Range of(ReadParameters given, DeliveredLog log) {
-            boolean follow = given.flag("follow");
-            // A log that grows faster than it is read would have no end.
-            long to = given.number("to", follow ? Long.MAX_VALUE : log.last(), 1, Long.MAX_VALUE);
-            ReadCursor cursor =
-                    new ReadCursor(log, given.read(follow ? ReadStart.Edge.LATEST : ReadStart.Edge.EARLIEST), false);
-            long limit = given.number("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE);
-            cursor.fence().admitDelivered();
-            cursor.requireSameLog();
-            return new Range(cursor, follow ? to : Math.min(to, log.last()), limit);
-        }
-    }
-
-    /**
-     * Writes a range.
+     * Writes the range that the request asks for.
      *
      * @throws PositionGoneException if it begins before what is retained
      * @throws ProblemException if there is no place or no memory for another reader
      */
-    void write(Range range, Request request) throws IOException, InterruptedException {
+    void answer(Subscribers subscribers) throws IOException, InterruptedException {
         if (request.isHead()) {
             // Nothing would ever be sent, so nothing would show that the client has left.
-            begin(request, range.cursor().isComplete()).flush();
+            out().flush();
             return;
         }
         request.take(Resource.SUBSCRIPTIONS, 1);
@@ -88,196 +94,155 @@ final class ValueLines {
             throw ProblemException.overloaded("there are " + subscribers.max()
                     + " subscribers, and no more are taken (paxos.learner.subscribers-max)");
         }
-        try (LogWatch.Follower follower = subscribers.watch().follow(range.cursor().interest(false, range.to()));
+        try (LogWatch.Follower follower = subscribers.watch().follow(cursor.interest(false, lastInstance));
                 ReaderBudget.Hold hold = request.openHold(subscribers.budget())) {
-            Writer writer = new Writer(range, request, hold);
             TokenWatch watch = TokenWatch.start(request.caller(), () -> {
-                writer.hasTokenEnded = true;
+                hasTokenEnded = true;
                 follower.release();
             }, request.exchange()::abort);
-            try (watch) {
-                writer.writeOfOneLog(follower);
+            try {
+                write(follower, hold);
+            } catch (ProblemException refusal) {
+                // A learner that has just been restored learns the name of its log only while the stream waits.
+                if (out == null) {
+                    throw refusal;
+                }
+                writeProblem(refusal);
+            } finally {
+                watch.close();
             }
         } finally {
             subscribers.leave();
         }
     }
 
-    private static OutputStream begin(Request request, boolean isComplete) throws IOException {
-        if (!isComplete) {
-            request.exchange().setHeader(ReadParameters.COMPLETE_HEADER, "false");
+    private void requireToken() {
+        if (hasTokenEnded) {
+            throw TokenWatch.problem();
         }
-        return request.begin(HttpURLConnection.HTTP_OK, MEDIA_TYPE, Exchange.UNKNOWN_LENGTH);
     }
 
-    /** The JSON of a value that is read and not written yet. */
-    @SuppressWarnings("ArrayRecordComponent") // Lines are never compared.
-    private record Line(byte[] json, boolean continuesAppend) {}
-
-    /** Writes one stream. */
-    private final class Writer extends ValueMaker {
-
-        private final Range range;
-        private final ReadCursor cursor;
-        private final Request request;
-        private final ReaderBudget.Hold hold;
-        private final Queue<Line> lines = new ArrayDeque<>();
-        private long heldBytes;
-        private volatile boolean hasTokenEnded;
-        private long left;
-        private long writtenNanos = System.nanoTime();
-        private boolean isInAppend;
-        private @Nullable String takenSession;
-        private long takenNumber;
-        private @Nullable OutputStream out;
-
-        Writer(Range range, Request request, ReaderBudget.Hold hold) {
-            this.hold = hold;
-            this.range = range;
-            this.cursor = range.cursor();
-            this.request = request;
-            this.left = range.limit();
-        }
-
-        /** A learner that has just been restored learns the name of its log only while the stream waits. */
-        void writeOfOneLog(LogWatch.Follower follower) throws IOException, InterruptedException {
-            try {
-                write(follower);
-            } catch (ProblemException refusal) {
-                if (out == null) {
-                    throw refusal;
-                }
-                writeProblem(refusal);
-            }
-        }
-
-        private void requireToken() {
-            if (hasTokenEnded) {
-                throw TokenWatch.problem();
-            }
-        }
-
-        private void write(LogWatch.Follower follower) throws IOException, InterruptedException {
-            copy();
-            String end = null;
-            long quietNanosMax = follower.spread(idleNanos);
-            while (left > 0 && cursor.position().instance() <= range.to() && end == null) {
-                requireToken();
-                // Instances without a wanted value may wake the reader all the time, so only the clock can tell.
-                if (System.nanoTime() - writtenNanos >= quietNanosMax) {
-                    out().write('\n');
-                    out().flush();
-                    writtenNanos = System.nanoTime();
-                }
-                if (cursor.position().instance() <= log.last()) {
-                    LogWatch.letOthersRead();
-                } else {
-                    out().flush();
-                    boolean hasMore = cursor.await(follower, writtenNanos + quietNanosMax - System.nanoTime());
-                    cursor.requireSameLog();
-                    end = ended(follower);
-                    if (end == null) {
-                        cursor.fence().admitDelivered();
-                    }
-                    requireToken();
-                    String paused = log.availability().paused();
-                    if (!hasMore && end == null && paused != null) {
-                        writeProblem(log.availability().lacksRoom()
-                                ? new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, paused)
-                                : ProblemException.unavailable(ProblemType.UNAVAILABLE, paused));
-                        return;
-                    }
-                }
-                try {
-                    copy();
-                } catch (PositionGoneException e) {
-                    writeProblem(ReadProblems.gone(e));
-                    return;
-                } catch (RecordDamagedException e) {
-                    writeProblem(ReadProblems.damaged(e));
-                    return;
-                }
-            }
-            if (end != null) {
-                writeProblem(ProblemException.unavailable(ProblemType.STOPPED, end));
-            }
-            out().flush();
-        }
-
-        /** Reads on and then writes the lines, unless there is no memory for now. */
-        private void copy() throws IOException, InterruptedException {
-            if (!hold.reserve()) {
-                return;
-            }
-            try {
-                cursor.read(VALUES_A_READ, hold.readBytes(), this);
-            } finally {
-                // The values before a refusal are written too.
-                writeLines();
-            }
-        }
-
-        private void writeLines() throws IOException {
-            hold.keep(heldBytes);
-            for (Line line = lines.poll(); line != null; line = lines.poll()) {
-                if (!line.continuesAppend) {
-                    requireToken();
-                }
-                out().write(line.json);
+    private void write(LogWatch.Follower follower, ReaderBudget.Hold hold) throws IOException, InterruptedException {
+        copy(hold);
+        String end = null;
+        long quietNanosMax = follower.spread(idleNanos);
+        while (left > 0 && cursor.position().instance() <= lastInstance && end == null) {
+            requireToken();
+            // Instances without a wanted value may wake the reader all the time, so only the clock can tell.
+            if (System.nanoTime() - writtenNanos >= quietNanosMax) {
                 out().write('\n');
+                out().flush();
                 writtenNanos = System.nanoTime();
             }
-            heldBytes = 0;
-            hold.release();
-        }
-
-        private @Nullable String ended(LogWatch.Follower follower) {
-            String stopped = log.availability().stopped();
-            return stopped != null ? stopped : follower.isReleased() ? "this learner stops" : null;
-        }
-
-        private OutputStream out() throws IOException {
-            OutputStream opened = out;
-            if (opened == null) {
-                opened = begin(request, cursor.isComplete());
-                out = opened;
+            if (cursor.position().instance() <= log.last()) {
+                LogWatch.letOthersRead();
+            } else {
+                out().flush();
+                boolean hasMore = cursor.await(follower, writtenNanos + quietNanosMax - System.nanoTime());
+                cursor.requireSameLog();
+                end = ended(follower);
+                if (end == null) {
+                    cursor.fence().admitDelivered();
+                }
+                requireToken();
+                String paused = log.availability().paused();
+                if (!hasMore && end == null && paused != null) {
+                    writeProblem(log.availability().lacksRoom()
+                            ? new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, paused)
+                            : ProblemException.unavailable(ProblemType.UNAVAILABLE, paused));
+                    return;
+                }
             }
-            return opened;
-        }
-
-        @Override
-        protected boolean wants(long instance) {
-            cursor.requireSameLog();
-            return (left > 0 || isInAppend) && instance <= range.to();
-        }
-
-        @Override
-        protected String logId() {
-            return log.logId().toString();
-        }
-
-        @Override
-        protected void take(DeliveredValue value, boolean hasMore) {
-            // A filter may have left out the rest of an append, so the next value need not belong to it.
-            if (left <= 0 && (takenNumber != value.number() || !value.session().equals(takenSession))) {
-                isInAppend = false;
+            try {
+                copy(hold);
+            } catch (PositionGoneException e) {
+                writeProblem(ReadProblems.gone(e));
+                return;
+            } catch (RecordDamagedException e) {
+                writeProblem(ReadProblems.damaged(e));
                 return;
             }
-            byte[] json = RecordJson.text(value).getBytes(StandardCharsets.UTF_8);
-            lines.add(new Line(json, isInAppend));
-            heldBytes += json.length;
-            takenSession = value.session();
-            takenNumber = value.number();
-            left--;
-            isInAppend = hasMore;
         }
+        if (end != null) {
+            writeProblem(ProblemException.unavailable(ProblemType.STOPPED, end));
+        }
+        out().flush();
+    }
 
-        private void writeProblem(ProblemException problem) throws IOException {
-            OutputStream to = out();
-            to.write("{\"problem\":".getBytes(StandardCharsets.UTF_8));
-            to.write(RecordJson.bytes(problem.members()));
-            to.write("}\n".getBytes(StandardCharsets.UTF_8));
-            to.flush();
+    /** Reads on and then writes the lines, unless there is no memory for now. */
+    private void copy(ReaderBudget.Hold hold) throws IOException, InterruptedException {
+        if (!hold.reserve()) {
+            return;
         }
+        try {
+            cursor.read(VALUES_A_READ, hold.readBytes(), this);
+        } finally {
+            // The values before a refusal are written too.
+            writeLines(hold);
+        }
+    }
+
+    private void writeLines(ReaderBudget.Hold hold) throws IOException {
+        hold.keep(heldBytes);
+        for (Line line = lines.poll(); line != null; line = lines.poll()) {
+            if (!line.continuesAppend) {
+                requireToken();
+            }
+            out().write(line.json);
+            out().write('\n');
+            writtenNanos = System.nanoTime();
+        }
+        heldBytes = 0;
+        hold.release();
+    }
+
+    private @Nullable String ended(LogWatch.Follower follower) {
+        String stopped = log.availability().stopped();
+        return stopped != null ? stopped : follower.isReleased() ? "this learner stops" : null;
+    }
+
+    private OutputStream out() throws IOException {
+        if (out == null) {
+            if (!cursor.isComplete()) {
+                request.exchange().setHeader(ReadParameters.COMPLETE_HEADER, "false");
+            }
+            out = request.begin(HttpURLConnection.HTTP_OK, MEDIA_TYPE, Exchange.UNKNOWN_LENGTH);
+        }
+        return out;
+    }
+
+    @Override
+    protected boolean wants(long instance) {
+        cursor.requireSameLog();
+        return (left > 0 || isInAppend) && instance <= lastInstance;
+    }
+
+    @Override
+    protected String logId() {
+        return log.logId().toString();
+    }
+
+    @Override
+    protected void take(DeliveredValue value, boolean hasMore) {
+        // A filter may have left out the rest of an append, so the next value need not belong to it.
+        if (left <= 0 && (takenNumber != value.number() || !value.session().equals(takenSession))) {
+            isInAppend = false;
+            return;
+        }
+        byte[] json = RecordJson.text(value).getBytes(StandardCharsets.UTF_8);
+        lines.add(new Line(json, isInAppend));
+        heldBytes += json.length;
+        takenSession = value.session();
+        takenNumber = value.number();
+        left--;
+        isInAppend = hasMore;
+    }
+
+    private void writeProblem(ProblemException problem) throws IOException {
+        OutputStream to = out();
+        to.write("{\"problem\":".getBytes(StandardCharsets.UTF_8));
+        to.write(RecordJson.bytes(problem.members()));
+        to.write("}\n".getBytes(StandardCharsets.UTF_8));
+        to.flush();
     }
 }

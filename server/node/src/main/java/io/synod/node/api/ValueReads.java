@@ -6,7 +6,6 @@ import io.synod.node.access.TokenWatch;
 import io.synod.node.http.Handler;
 import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.reading.ReadParameters;
 import io.synod.node.reading.ReadPosition;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.ValuePages;
@@ -22,27 +21,25 @@ public final class ValueReads implements Handler {
 
     private final DeliveredLog log;
     private final ValuePages pages;
-    private final ReaderBudget budget;
-    private final ValueLines lines;
+    private final Subscribers subscribers;
+    private final Duration idle;
 
     /** @param idle after at most this time without a value, a stream writes an empty line */
     public ValueReads(DeliveredLog log, ReadPosition.Source readIndexes, Subscribers subscribers, Duration idle) {
         this.log = log;
         this.pages = new ValuePages(log, subscribers.watch(), readIndexes);
-        this.budget = subscribers.budget();
-        this.lines = new ValueLines(log, subscribers, idle.toNanos());
+        this.subscribers = subscribers;
+        this.idle = idle;
     }
 
     @Override
     public void answer(Request request) throws IOException, InterruptedException {
         String accept = request.exchange().requestHeader("Accept");
         if (accept != null && accept.contains(ValueLines.MEDIA_TYPE)) {
-            ValueLines.Range range = ValueLines.Range.of(new ReadParameters(request.query(), "from", "stream", "to",
-                    "limit", "follow", "client", "log", "consumer", "epoch"), log);
-            lines.write(range, request);
+            new ValueLines(request, log, idle.toNanos()).answer(subscribers);
             return;
         }
-        try (ReaderBudget.Hold hold = request.openHold(budget)) {
+        try (ReaderBudget.Hold hold = request.openHold(subscribers.budget())) {
             ValuePage page = pages.page(request.query(), hold);
             // The request may have waited for a minute, and must not get what was written after its token ended.
             Caller caller = request.caller();

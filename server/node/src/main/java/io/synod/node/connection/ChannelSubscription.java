@@ -21,25 +21,14 @@ import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 
 /** Sends the frames of a {@link Subscriber} through a channel. A message of the application asks for the progress. */
-public final class ChannelSubscription implements SubscriberSocket {
+public record ChannelSubscription(Channel channel, String id, Object application, Holds place)
+        implements SubscriberSocket {
 
     /**
      * A reader with a full window takes none of the learner's budget, but it has a place, and its window fills the
      * application's heap. This bound is reached by about a thousand, so most places are left to other applications.
      */
     private static final long STALLED_BYTES_MAX = 512L << 20;
-
-    private final Channel channel;
-    private final String source;
-    private final Object application;
-    private final Holds place;
-
-    private ChannelSubscription(Channel channel, String source, Object application, Holds place) {
-        this.place = place;
-        this.application = application;
-        this.channel = channel;
-        this.source = source;
-    }
 
     /**
      * Starts the subscription that a request asks for, and returns.
@@ -79,16 +68,6 @@ public final class ChannelSubscription implements SubscriberSocket {
         } catch (ChannelEndedException e) {
             subscriber.stop(SubscriptionEnd.Kind.DISCONNECTED);
         }
-    }
-
-    @Override
-    public String id() {
-        return source;
-    }
-
-    @Override
-    public Object application() {
-        return application;
     }
 
     @Override

@@ -143,13 +143,11 @@ public final class CallServer {
         if (request.caller() == null || !request.exchange().hasOwnConnection()) {
             return;
         }
-        Call call = request.call();
-        boolean isWebSocket = call != null && call.frames() != null;
-        if (!isWebSocket) {
+        if (!request.isWebSocket()) {
             closeIfCrowded(request);
         }
         request.take(Resource.HTTP_CONNECTIONS, 1);
-        request.take(Resource.CONNECTION_BYTES, isWebSocket ? WEB_SOCKET_HEAP_BYTES : REQUEST_HEAP_BYTES);
+        request.take(Resource.CONNECTION_BYTES, request.isWebSocket() ? WEB_SOCKET_HEAP_BYTES : REQUEST_HEAP_BYTES);
     }
 
     private static void closeIfCrowded(Request request) {

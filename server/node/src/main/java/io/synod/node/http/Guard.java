@@ -138,7 +138,7 @@ public final class Guard {
             throw forbidden(ProblemType.FOREIGN_ORIGIN, "an embedded member answers no pages in a browser");
         }
         boolean reads = Call.reads(exchange.method());
-        if (reads && (origin == null || !isWebSocket(request))) {
+        if (reads && (origin == null || !request.isWebSocket())) {
             return;
         }
         if (origin == null ? !"same-origin".equals(site) : !origins.contains(origin) && !exchange.isOfOwnOrigin()) {
@@ -147,11 +147,6 @@ public final class Guard {
                             + (reads ? " may open no WebSocket" : " may change nothing")
                             + " here; paxos.learner.allowed-origins allows them");
         }
-    }
-
-    private static boolean isWebSocket(Request request) {
-        Call call = request.call();
-        return call != null && call.frames() != null;
     }
 
     /** Notes in a request who made it, and refuses the request unless that caller has the rights that it takes. */
@@ -221,7 +216,8 @@ public final class Guard {
             caller = header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
                     ? find(header.substring(SCHEME.length()).strip(), exchange) : null;
         } else {
-            String[] ticket = isWebSocket(request) && asksForWebSocket(exchange) ? request.query().get("ticket") : null;
+            String[] ticket =
+                    request.isWebSocket() && asksForWebSocket(exchange) ? request.query().get("ticket") : null;
             if (ticket == null) {
                 return null;
             }

@@ -114,9 +114,13 @@ public final class Request {
             holds().take(resource, amount);
         } catch (ProblemException e) {
             // Clients know the status 503 from a handshake that finds no place, and then try another node.
-            throw call == null || call.frames() == null ? e
+            throw !isWebSocket() ? e
                     : ProblemException.unavailable(e.type(), String.valueOf(e.getMessage()));
         }
+    }
+
+    boolean isWebSocket() {
+        return call != null && call.frames() != null;
     }
 
     void madeBy(@Nullable Caller known) {

@@ -90,22 +90,15 @@ public final class BinaryBatch {
     }
 
     private ByteBuffer room(LogId logId, int bytes) {
-        ByteBuffer old = frame;
-        if (old == null) {
-            ByteBuffer fresh = ByteBuffer.allocate(Math.max(FIRST_BYTES, HEADER_BYTES + bytes));
-            fresh.put(isTimed ? TIMED_VALUES : VALUES).putLong(logId.value());
-            frame = fresh;
-            return fresh;
+        if (frame == null) {
+            frame = ByteBuffer.allocate(Math.max(FIRST_BYTES, HEADER_BYTES + bytes));
+            frame.put(isTimed ? TIMED_VALUES : VALUES).putLong(logId.value());
+        } else if (frame.remaining() < bytes) {
+            int used = frame.position();
+            int doubled = used < FRAME_BYTES ? Math.min(FRAME_BYTES, 2 * frame.capacity()) : 2 * used;
+            frame = ByteBuffer.allocate(Math.max(used + bytes, doubled)).put(frame.flip());
         }
-        if (old.remaining() >= bytes) {
-            return old;
-        }
-        int wanted = old.position() + bytes;
-        ByteBuffer larger = ByteBuffer.allocate(Math.max(wanted,
-                old.position() < FRAME_BYTES ? Math.min(FRAME_BYTES, 2 * old.capacity()) : 2 * old.position()));
-        larger.put(old.flip());
-        frame = larger;
-        return larger;
+        return frame;
     }
 
     /** Returns how much memory the unfinished frame takes. */

@@ -16,7 +16,6 @@ import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
-import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Says which erasures a log has had, and what another one would remove. A refused call throws {@link ProblemException}.
  * Thread-safe.
  */
-public final class ErasureReports {
+public record ErasureReports(LearnerPart learner) {
 
     /** How many erasures a page has by default, and at most apart from the rest of its last instance. */
     public static final int LISTED_MAX = 1_000;
@@ -39,16 +38,6 @@ public final class ErasureReports {
     private static final int STREAMS_MAX = 1_000;
     private static final int VALUES_A_READ = 10_000;
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(3);
-
-    private final KeptErasures record;
-    private final DeliveredLog log;
-    private final Scheduler scheduler;
-
-    public ErasureReports(LearnerPart learner) {
-        this.record = learner.erasureRecord();
-        this.log = learner.log();
-        this.scheduler = learner.scheduler();
-    }
 
     /**
      * Lists the erasures after an instance. It needs no quorum, since the list is wanted most when a cluster is lost.
@@ -69,6 +58,7 @@ public final class ErasureReports {
             throw ReadParameters.wrong("limit", limit.toString(), "from 1 to " + LISTED_MAX);
         }
         StreamErasures.requireLogId("log", logId);
+        DeliveredLog log = learner.log();
         ReadProblems.requireSameLog(log, logId, LogPosition.atStartOf(after + 1));
         int wanted = limit == null ? LISTED_MAX : limit;
         List<ErasureList.Item> items = new ArrayList<>();
@@ -87,7 +77,7 @@ public final class ErasureReports {
 
     private KeptErasures.Page page(long after, int limit) {
         try {
-            return record.page(after, limit);
+            return learner.erasureRecord().page(after, limit);
         } catch (IOException e) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
                     "this learner cannot read its record of erasures, so ask another: " + e);
@@ -113,16 +103,17 @@ public final class ErasureReports {
      * @param upTo the position of the last value to erase; null for all values
      */
     public ErasurePreview preview(String stream, @Nullable String upTo) {
+        DeliveredLog log = learner.log();
         Bytes name = StreamErasures.nameOf(stream);
         LogPosition end = LogPosition.atStartOf(log.last() + 1);
         LogPosition bound = upTo == null ? end : StreamErasures.after(upTo);
         Losses losses = new Losses(name, bound.isBefore(end) ? bound : end);
         StreamFilter filter = new StreamFilter(List.of(new StreamFilter.Pattern(name, false)));
         Selection selection = log.select(filter);
-        long endNanos = scheduler.nanoTime() + SEARCH_NANOS;
+        long endNanos = learner.scheduler().nanoTime() + SEARCH_NANOS;
         LogPosition next = LogPosition.atStartOf(Math.max(1, log.first()));
         losses.isComplete = !log.cluster().mayKeepBefore(filter, next.instance());
-        while (next.isBefore(losses.before) && scheduler.nanoTime() - endNanos < 0) {
+        while (next.isBefore(losses.before) && learner.scheduler().nanoTime() - endNanos < 0) {
             try {
                 next = log.read(next, VALUES_A_READ, Long.MAX_VALUE, selection, losses);
             } catch (PositionGoneException e) {

@@ -22,7 +22,6 @@ import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,12 +42,14 @@ public final class ReadCursor {
     private boolean seeksEarliest;
     private boolean isComplete;
     private long first;
+    private long valuesRead;
 
     /** @throws ProblemException if the start cannot be found here */
     public ReadCursor(DeliveredLog log, ReadRequest request, boolean isNewestFirst) {
         this.log = log;
         this.request = request;
-        this.streams = filterOf(request.streams());
+        this.streams = request.streams().isEmpty() ? null
+                : ReadParameters.checked("", () -> StreamFilter.of(request.streams()));
         this.fence = new ReadFence(log, request.consumer(), request.epoch());
         this.selection = request.object() == null ? log.select(streams) : new ObjectSelection(request.object());
         this.first = log.first();
@@ -62,14 +63,6 @@ public final class ReadCursor {
         };
         this.position = start;
         this.isComplete = !seeksEarliest || admitBeginning();
-    }
-
-    private static @Nullable StreamFilter filterOf(List<String> streams) {
-        try {
-            return streams.isEmpty() ? null : StreamFilter.of(streams);
-        } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
-        }
     }
 
     /** A value without a time may lie on either side of the given time, so reads in both directions include it. */
@@ -108,6 +101,11 @@ public final class ReadCursor {
     /** Returns where the next read begins. */
     public LogPosition position() {
         return position;
+    }
+
+    /** Returns how many values the reads have passed on. A value that was read twice counts twice. */
+    public long valuesRead() {
+        return valuesRead;
     }
 
     public void moveTo(LogPosition next) {
@@ -223,6 +221,7 @@ public final class ReadCursor {
         public void accept(long instance, int index, SessionId session, long number, Bytes value) {
             if (admits(instance, index, session)) {
                 consumer.accept(instance, index, session, number, value);
+                valuesRead++;
             }
         }
 
@@ -230,6 +229,7 @@ public final class ReadCursor {
         public void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {
             if (admits(instance, index, session)) {
                 consumer.acceptLabeled(instance, index, session, number, value);
+                valuesRead++;
             }
         }
     }

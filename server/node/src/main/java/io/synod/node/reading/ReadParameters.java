@@ -113,9 +113,10 @@ public final class ReadParameters {
                 (int) number("limit", StreamLimits.LISTED_DEFAULT, 1, StreamLimits.LISTED_MAX));
     }
 
-    private static Bytes checked(String lead, Supplier<Bytes> name) {
+    /** Returns what a parser makes of a parameter. If the parser refuses, its reason follows {@code lead}. */
+    public static <T> T checked(String lead, Supplier<T> parser) {
         try {
-            return name.get();
+            return parser.get();
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(lead + e.getMessage());
         }

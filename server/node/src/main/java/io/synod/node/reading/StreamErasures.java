@@ -98,11 +98,7 @@ public final class StreamErasures {
     }
 
     static Bytes nameOf(String stream) {
-        try {
-            return StreamLimits.stream(stream);
-        } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest("stream must name one stream: " + e.getMessage());
-        }
+        return ReadParameters.checked("stream must name one stream: ", () -> StreamLimits.stream(stream));
     }
 
     /** An instance alone is refused: it stands for its first value, and a caller would expect all to be erased. */

@@ -27,7 +27,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The list of streams, page by page. Thread-safe. */
-public final class StreamPages {
+public record StreamPages(DeliveredLog log, StreamIndex index) {
 
     /** For so long a request waits for an index that lags behind the log. */
     private static final Duration INDEX_WAIT = Duration.ofSeconds(2);
@@ -65,14 +65,6 @@ public final class StreamPages {
             @JsonDoc("Why the learner delivers no more") @OmitsNull @Nullable String stopped,
             @JsonDoc("Why the learner delivers nothing now: it is cut off from the cluster, or its disk is full."
                     + " Another learner may have more") @OmitsNull @Nullable String paused) {}
-
-    private final DeliveredLog log;
-    private final StreamIndex index;
-
-    public StreamPages(DeliveredLog log, StreamIndex index) {
-        this.log = log;
-        this.index = index;
-    }
 
     /**
      * Returns the page that a query asks for. It covers all that this learner had delivered when it was asked.

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The delivered log, page by page. With {@code wait} an empty page is held back until there is something to tell, so a
  * client that follows the log need not ask again and again. Thread-safe.
  */
-public final class ValuePages {
+public record ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source readIndexes) {
 
     /** The longest time for which an empty page is held back. */
     public static final long WAIT_MILLIS_MAX = 60_000;
@@ -35,16 +35,6 @@ public final class ValuePages {
     private static final int READS_MAX = 16;
     private static final int VALUE_OVERHEAD_BYTES = 160;
     private static final int TEXT_OVERHEAD_BYTES = 64;
-
-    private final DeliveredLog log;
-    private final LogWatch watch;
-    private final ReadPosition.Source readIndexes;
-
-    public ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source readIndexes) {
-        this.log = log;
-        this.watch = watch;
-        this.readIndexes = readIndexes;
-    }
 
     /**
      * Reads the page that a query asks for. The caller closes the hold when it has written the page. A request that

@@ -66,11 +66,6 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
             this.log = log;
         }
 
-        @Override
-        protected String logId() {
-            return logText();
-        }
-
         /**
          * The news goes with the first frame, and gets no frame of its own. Readers take a frame without a value for
          * the end of their replay.
@@ -91,7 +86,8 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
             tellsOfDrop = false;
         }
 
-        private String logText() {
+        @Override
+        protected String logId() {
             LogId now = log.logId();
             if (!now.equals(logId)) {
                 logId = now;
@@ -117,7 +113,7 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
 
         @Override
         public void progress(long next) {
-            add("{\"next\":" + next + ",\"logId\":\"" + logText()
+            add("{\"next\":" + next + ",\"logId\":\"" + logId()
                     + (tellsOfDrop ? "\",\"complete\":false}" : "\"}"));
         }
     }

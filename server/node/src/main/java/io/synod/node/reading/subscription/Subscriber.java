@@ -10,10 +10,7 @@ import io.synod.node.reading.BinaryBatch;
 import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.ReaderBudget;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
-import io.synod.protocol.SessionId;
-import io.synod.protocol.stream.LabeledValue;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
@@ -26,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * does not read holds back only its own thread, and at most the frames of one read, which count against the
  * {@link ReaderBudget}. One that gives no sign of life, neither takes what is sent nor answers a ping, is let go.
  */
-public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSocket {
+public final class Subscriber implements EndingWebSocket {
 
     private static final Logger LOG = Logger.of(Subscriber.class);
     private static final int VALUES_A_READ = 1_000;
@@ -53,7 +50,7 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
     private volatile long instance;
     private volatile SubscriptionEnd.Kind stopped = SubscriptionEnd.Kind.SERVICE_STOPS;
     private volatile long values;
-    private long sent;
+    private long unsentValues;
     /** The instance before which the client knows that everything was sent. */
     private long told;
     private LogId toldLog = LogId.UNKNOWN;
@@ -218,9 +215,9 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
             long before;
             // Tiny values take several reads to fill a frame.
             do {
-                before = sent;
-                cursor.read(VALUES_A_READ, bytesMax, this);
-            } while (sent - before >= VALUES_A_READ
+                before = cursor.valuesRead();
+                cursor.read(VALUES_A_READ, bytesMax, frames);
+            } while (cursor.valuesRead() - before >= VALUES_A_READ
                     && frames.heldBytes() < Math.min(bytesMax, BinaryBatch.FRAME_BYTES));
             cursor.fence().admit(Math.min(cursor.position().instance(), delivered.last()));
             return null;
@@ -262,11 +259,11 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
         hold.release();
         if (unsent != null) {
             cursor.moveTo(Objects.requireNonNullElse(unsent.from(), cursor.position()));
-            sent -= unsent.values();
+            unsentValues += unsent.values();
             told = 0;
         }
         instance = cursor.position().instance();
-        values = sent;
+        values = cursor.valuesRead() - unsentValues;
         return unsent == null;
     }
 
@@ -283,28 +280,6 @@ public final class Subscriber implements DeliveredLog.ValueConsumer, EndingWebSo
             }
         }
         return true;
-    }
-
-    @Override
-    public void accept(long valueInstance, int index, SessionId session, long number, Bytes value) {
-        frames.accept(valueInstance, index, session, number, value);
-        sent++;
-    }
-
-    @Override
-    public void acceptLabeled(long valueInstance, int index, SessionId session, long number, LabeledValue value) {
-        frames.acceptLabeled(valueInstance, index, session, number, value);
-        sent++;
-    }
-
-    @Override
-    public void time(long millis) {
-        frames.time(millis);
-    }
-
-    @Override
-    public void dropped() {
-        frames.dropped();
     }
 
     private void close(int code, String reason) {
