@@ -15,7 +15,6 @@ open module synod.node {
 
     exports io.synod.node to synod.embedded;
     exports io.synod.node.acceptor to synod.embedded;
-    exports io.synod.node.acceptor.storage to synod.embedded;
     exports io.synod.node.access to synod.embedded;
     exports io.synod.node.api to synod.embedded;
     exports io.synod.node.client to synod.embedded;
@@ -26,18 +25,9 @@ open module synod.node {
     exports io.synod.node.learner.checkpoint to synod.embedded;
     exports io.synod.node.learner.index to synod.embedded;
     exports io.synod.node.learner.log to synod.embedded;
-    exports io.synod.node.learner.peer to synod.embedded;
     exports io.synod.node.learner.record to synod.embedded;
-    exports io.synod.node.learner.repair to synod.embedded;
     exports io.synod.node.learner.storage to synod.embedded;
-    exports io.synod.node.newlog to synod.embedded;
     exports io.synod.node.part to synod.embedded;
-    exports io.synod.node.policy.catchup to synod.embedded;
-    exports io.synod.node.policy.erasure to synod.embedded;
-    exports io.synod.node.policy.exchange to synod.embedded;
-    exports io.synod.node.policy.ownership to synod.embedded;
-    exports io.synod.node.policy.repair to synod.embedded;
-    exports io.synod.node.policy.retention to synod.embedded;
     exports io.synod.node.problem to synod.embedded;
     exports io.synod.node.proposer to synod.embedded;
     exports io.synod.node.reading to synod.embedded;

@@ -67,7 +67,7 @@ class UnknownKeysTests {
         try (InProcessCluster cluster = cluster(level, 1)) {
             Path data = directory.resolve(LEARNER).resolve("learner");
             writeKeys(cluster);
-            var _ = cluster.node(LEARNER).learner().repairCalls().scrub();
+            var _ = cluster.node(LEARNER).learner().repairs().scrub();
             until(() -> Files.exists(data.resolve("store/scrub")));
             cluster.stop(LEARNER);
             if (!hasScrubbed) {

@@ -3,8 +3,6 @@ package io.synod.storage;
 /** A commit found no room on the disk. No part of the commit was synced, and earlier commits are not in doubt. */
 public final class DiskFullException extends ResourceExhaustedException {
 
-    private static final long serialVersionUID = 1L;
-
     public DiskFullException(String message, Throwable cause) {
         super(message, cause);
     }

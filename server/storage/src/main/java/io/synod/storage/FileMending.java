@@ -20,7 +20,7 @@ import org.rocksdb.RocksDBException;
  *
  * <p>One thread at a time mends, fills or purges, while another commits.
  */
-public final class FileMending {
+public record FileMending(MendableEngine engine, List<Family> families) {
 
     /** What a store needs of one column family. */
     public interface Family {
@@ -51,14 +51,6 @@ public final class FileMending {
     private static final long ROUND_BYTES = 256 << 20;
 
     private record Damaged(Family family, FileSpan span, FileCheck check) {}
-
-    private final MendableEngine engine;
-    private final List<Family> families;
-
-    public FileMending(MendableEngine engine, List<Family> families) {
-        this.engine = engine;
-        this.families = families;
-    }
 
     /** Checks the files with the keys from one through another, mends the damaged ones, and says if there were any. */
     public boolean mend(Family family, long first, long last) throws IOException, InterruptedException {

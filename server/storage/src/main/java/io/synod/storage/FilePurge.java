@@ -19,7 +19,6 @@ import java.util.stream.Collectors;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -327,7 +326,7 @@ public final class FilePurge {
         requireRoom(2 * span.bytes());
         for (String name : span.files()) {
             requireRunning();
-            try (Options usual = new Options(); SstFileReader reader = new SstFileReader(usual)) {
+            try (SstFileReader reader = sortedFiles.reader()) {
                 reader.open(directory.resolve(name).toString());
                 reader.verifyChecksum();
             } catch (RocksDBException e) {

@@ -215,7 +215,7 @@ public final class MendableEngine implements AutoCloseable {
         requireReopenable();
         while (true) {
             run("cannot prepare to replace a file", engine -> {
-                long bytes = LiveManifest.mend(engine);
+                long bytes = StartCheck.rewriteManifestIfDamaged(engine);
                 engine.purge().requireRoom(
                         2 * bytes + engine.db().getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"));
             });
@@ -240,7 +240,7 @@ public final class MendableEngine implements AutoCloseable {
             try (Replacement ofState =
                     new Replacement(engine, 0, ListedFile.of(engine, 0).stream().map(ListedFile::name).toList())) {
                 // An engine that could not be opened again is better left open.
-                var unused = LiveManifest.requireSound(engine);
+                var unused = StartCheck.requireSoundManifest(engine);
                 List<Replacement> all = new ArrayList<>(replacements);
                 String damage = damageOf(engine, 0);
                 if (!damage.isEmpty()) {

@@ -8,8 +8,6 @@ import java.io.IOException;
  */
 public sealed class ResourceExhaustedException extends IOException permits DiskFullException {
 
-    private static final long serialVersionUID = 1L;
-
     public ResourceExhaustedException(String message, Throwable cause) {
         super(message, cause);
     }

@@ -79,41 +79,16 @@ public final class SortedFiles implements AutoCloseable {
     /** Adds records to a column family, all or none. The records are durable on return. */
     void add(RocksDB db, ColumnFamilyHandle family, Records records, boolean isUrgent)
             throws RocksDBException, IOException {
-        // A file that a killed process left may be a link to one of the engine's files, and must not be overwritten.
-        Files.deleteIfExists(file);
-        try (SstFileWriter writer = new SstFileWriter(environment, options)) {
-            writer.open(file.toString());
-            if (isUrgent || !steps.awaitsEach()) {
-                records.writeTo(writer::put);
-            } else {
-                writeInSteps(records, writer);
-            }
-            writer.finish();
+        // The store may go on after a failure, and no purge would find the values in this file if it stayed.
+        try (Patch patch = patch(file)) {
+            records.writeTo(isUrgent ? patch.writer::put : (key, value) -> {
+                int bytes = value.remaining();
+                patch.writer.put(key, value);
+                patch.onWritten(bytes);
+            });
+            patch.finish();
+            patch.addTo(db, family);
         }
-        try {
-            db.ingestExternalFile(family, List.of(file.toString()), whole);
-        } catch (RocksDBException e) {
-            // The store may go on, and no purge would find the values in this file.
-            Files.deleteIfExists(file);
-            throw e;
-        }
-    }
-
-    /** Syncs after each step. RocksDB's own steps would leave the last megabyte to a single sync. */
-    private void writeInSteps(Records records, SstFileWriter writer) throws RocksDBException, IOException {
-        records.writeTo(new Writer() {
-            private long unsyncedBytes;
-
-            @Override
-            public void put(ByteBuffer key, ByteBuffer value) throws RocksDBException, IOException {
-                unsyncedBytes += value.remaining();
-                writer.put(key, value);
-                if (unsyncedBytes >= steps.bytes()) {
-                    unsyncedBytes = 0;
-                    syncStep(file);
-                }
-            }
-        });
     }
 
     private void syncStep(Path path) throws IOException {
@@ -141,6 +116,7 @@ public final class SortedFiles implements AutoCloseable {
 
     /** Begins a sorted file under a name of its own. */
     Patch patch(Path path) throws RocksDBException, IOException {
+        // A file that a killed process left may be a link to one of the engine's files, and must not be overwritten.
         Files.deleteIfExists(path);
         Patch patch = new Patch(path);
         try {
@@ -152,7 +128,7 @@ public final class SortedFiles implements AutoCloseable {
         return patch;
     }
 
-    /** A sorted file that replaces or deletes records, in the order of their keys. */
+    /** A sorted file that adds, replaces or deletes records, in the order of their keys. */
     final class Patch implements AutoCloseable {
 
         private final SstFileWriter writer = new SstFileWriter(environment, options);
@@ -165,7 +141,12 @@ public final class SortedFiles implements AutoCloseable {
 
         void put(byte[] key, byte[] value) throws RocksDBException, IOException {
             writer.put(key, value);
-            unsyncedBytes += value.length;
+            onWritten(value.length);
+        }
+
+        /** Syncs after each step. RocksDB's own steps would leave the last megabyte to a single sync. */
+        private void onWritten(int bytes) throws IOException {
+            unsyncedBytes += bytes;
             if (steps.awaitsEach() && unsyncedBytes >= steps.bytes()) {
                 unsyncedBytes = 0;
                 syncStep(path);

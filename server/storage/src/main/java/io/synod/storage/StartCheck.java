@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.rocksdb.MutableDBOptions;
 import org.rocksdb.RocksDBException;
 
 /**
@@ -17,24 +18,72 @@ public final class StartCheck {
     /** The next start would refuse the store. The message names the file and the way out. */
     public static final class DamageException extends IOException {
 
-        private static final long serialVersionUID = 1L;
-
         private DamageException(RocksEngine engine, String damage) {
             super(damage + StoreDirectory.wayBack(engine.identity()));
         }
     }
 
     private static final Logger logger = Logger.of(StartCheck.class);
+    /** By default, RocksDB lets a MANIFEST grow by this much before it writes a new one. */
+    private static final int GROWTH_PERCENT = 500;
 
     private StartCheck() {}
 
     /** Checks the MANIFEST and CURRENT, and returns how many bytes it has read. */
     public static long repairManifest(RocksEngine engine) throws IOException, RocksDBException, InterruptedException {
         try {
-            return LiveManifest.mend(engine);
+            return rewriteManifestIfDamaged(engine);
         } catch (IOException e) {
             throw new DamageException(engine, damageIn(e));
         }
+    }
+
+    /**
+     * Has the engine write a new MANIFEST from its memory if the present one is damaged.
+     *
+     * @return how many bytes were read
+     * @throws IOException if it stays damaged; the message names the file
+     */
+    static long rewriteManifestIfDamaged(RocksEngine engine)
+            throws IOException, RocksDBException, InterruptedException {
+        try {
+            return requireSoundManifest(engine);
+        } catch (IOException damage) {
+            try {
+                limit(engine, 1, 0);
+                try {
+                    engine.purge().beginNextLog();
+                } finally {
+                    limit(engine, RocksEngine.MANIFEST_BYTES_MAX, GROWTH_PERCENT);
+                }
+                logger.warn("RocksDB has written its list of files anew: {}", damage.getMessage());
+            } catch (ReflectiveOperationException | RocksDBException | IOException e) {
+                logger.warn("RocksDB cannot write its list of files anew: {}", e.toString());
+            }
+            // The first look may also have met the engine as it began a new MANIFEST by itself.
+            return requireSoundManifest(engine);
+        }
+    }
+
+    /** Returns how many bytes the MANIFEST has, or throws if one of them is lost. */
+    static long requireSoundManifest(RocksEngine engine) throws IOException, RocksDBException {
+        long bytes = engine.db().getLiveFiles(false).manifestFileSize;
+        Path manifest = EngineFiles.manifest(engine.directory());
+        long sound = EngineFiles.soundBytes(manifest);
+        if (sound < bytes) {
+            throw new IOException(manifest + " is damaged in the record at offset " + sound);
+        }
+        return bytes;
+    }
+
+    /** RocksDB 11.8 lets these options change, and 9.8 does not. Java's builder knows them in neither. */
+    private static void limit(RocksEngine engine, long bytes, int growthPercent)
+            throws ReflectiveOperationException, RocksDBException {
+        var options = MutableDBOptions.class.getDeclaredConstructor(String[].class, String[].class);
+        options.setAccessible(true);
+        engine.db().setDBOptions(
+                options.newInstance(new String[] {"max_manifest_file_size", "max_manifest_space_amp_pct"},
+                        new String[] {String.valueOf(bytes), String.valueOf(growthPercent)}));
     }
 
     /** Checks the SST files of a column family that has no other copy. */

@@ -2,6 +2,7 @@ package io.synod.storage;
 
 import io.synod.backup.BackupLayout;
 import io.synod.file.StoreFiles;
+import io.synod.logging.Logger;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -68,6 +69,7 @@ public final class StoreDirectory implements AutoCloseable {
 
     /** The lock lies behind the holder's name, because Windows lets no other process read locked bytes. */
     private static final int NAME_BYTES_MAX = 64;
+    private static final Logger logger = Logger.of(StoreDirectory.class);
 
     private final Path path;
     private final FileChannel guardFile;
@@ -215,9 +217,9 @@ public final class StoreDirectory implements AutoCloseable {
         if (!Files.notExists(file("damaged"))) {
             throw damaged(StoreFiles.read(file("damaged")).strip(), null);
         }
-        if (!Files.notExists(failed())) {
+        if (!Files.notExists(file("failed"))) {
             throw new StoreUnusableException("the store in " + path + " must not be used any more: "
-                    + StoreFiles.read(failed()).strip()
+                    + StoreFiles.read(file("failed")).strip()
                     + " (its files may look complete although their data never reached the disk)",
                     wayBack(identity), true, null);
         }
@@ -274,10 +276,6 @@ public final class StoreDirectory implements AutoCloseable {
     /** Returns the path of a file that the store keeps beside the engine's directory. */
     public Path file(String name) {
         return path.resolve(BackupLayout.STORE).resolve(name);
-    }
-
-    private Path failed() {
-        return file("failed");
     }
 
     /**
@@ -349,8 +347,13 @@ public final class StoreDirectory implements AutoCloseable {
     }
 
     /** Notes that a commit failed, so that no later process opens the store. A failing disk may lose the note. */
-    public void markFailed(Throwable cause) throws IOException {
-        StoreFiles.write(failed(), List.of("a commit failed: " + cause));
+    public void markFailed(Throwable cause) {
+        try {
+            StoreFiles.write(file("failed"), List.of("a commit failed: " + cause));
+        } catch (IOException e) {
+            logger.error("The store's failure could not be recorded in {} either ({}): make sure that this {} is not"
+                    + " started on that store again", path, e.toString(), StoreIdentity.name(identity.role()));
+        }
     }
 
     /**

@@ -47,8 +47,9 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
                 "# The store of " + name(role) + " " + id
                         + ". It is bound to what stands here; to change it is to damage the store.",
                 "format=" + FORMAT, "cluster=" + escaped(cluster), name(role) + "=" + id,
-                "storage.generation=" + storageId.generation(), "storage.random=" + hex(storageId.random()),
-                "tag.high=" + hex(tag.high()), "tag.low=" + hex(tag.low()));
+                "storage.generation=" + storageId.generation(),
+                "storage.random=" + Long.toHexString(storageId.random()),
+                "tag.high=" + Long.toHexString(tag.high()), "tag.low=" + Long.toHexString(tag.low()));
     }
 
     /** Returns the store's owner, in words. */
@@ -68,10 +69,6 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
                 ? Character.toString(c)
                 : String.format("\\u%04x", c)));
         return escaped.toString();
-    }
-
-    private static String hex(long number) {
-        return Long.toHexString(number);
     }
 
     /**

@@ -20,7 +20,9 @@ public final class StoreOpening {
     interface FreeSpace {
         long freeBytes(Path path) throws IOException;
 
-        void pause() throws InterruptedException;
+        default void pause() throws InterruptedException {
+            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        }
     }
 
     /** This room is more than an opening needs to unpack native code and to write the engine's log to new files. */
@@ -29,18 +31,6 @@ public final class StoreOpening {
     private static final Logger log = Logger.of(StoreOpening.class);
     private static final long LOOK_MILLIS = 500;
     private static final long SAY_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-    private static final FreeSpace DISK = new FreeSpace() {
-        @Override
-        public long freeBytes(Path path) throws IOException {
-            return StoreDirectory.freeBytes(path);
-        }
-
-        @Override
-        public void pause() throws InterruptedException {
-            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-        }
-    };
 
     private StoreOpening() {}
 
@@ -53,7 +43,8 @@ public final class StoreOpening {
      *     was ended
      */
     public static <T> T open(Path path, Supplier<T> attempt) {
-        return open(path, StoreFiles.isOfTheSystem(path) ? () -> reported(path, attempt) : attempt, DISK);
+        return open(path, StoreFiles.isOfTheSystem(path) ? () -> reported(path, attempt) : attempt,
+                StoreDirectory::freeBytes);
     }
 
     /** The engine opens its files in one native call, so another thread must say that the start goes on. */

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreUnusableException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     private final @Nullable String damage;
 
     StoreUnusableException(String problem, String remedy, boolean isDamage, @Nullable Throwable cause) {

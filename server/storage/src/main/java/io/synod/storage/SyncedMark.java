@@ -14,18 +14,10 @@ import java.nio.file.Path;
  *
  * <p>One thread writes the file.
  */
-final class SyncedMark implements AutoCloseable {
+record SyncedMark(RandomAccessFile file, CommitTag tag) implements AutoCloseable {
 
     /** The name of the file, which lies beside the engine's directory. */
     static final String FILE = "synced";
-
-    private final RandomAccessFile file;
-    private final CommitTag tag;
-
-    private SyncedMark(RandomAccessFile file, CommitTag tag) {
-        this.file = file;
-        this.tag = tag;
-    }
 
     /** Opens the file, or makes an empty one. */
     static SyncedMark open(Path path, CommitTag tag) throws IOException {

@@ -47,7 +47,7 @@ class ServiceMutantTests {
                 Arguments.of("has no mask", LOG, "Erasures.mask", Mix.ERASURES, "E2: "),
                 Arguments.of("loses its notes in a crash", LOG, "LearnerStore.beginErasure", Mix.ERASURES, "E[238]: "),
                 Arguments.of("leaves its memory", LOG, "RecordWindow.replace", Mix.ERASURES, "E[238]: "),
-                Arguments.of("purges nothing", "io.synod.node.learner.storage.StoreErasures", "LogTable.purge",
+                Arguments.of("purges nothing", "io.synod.node.learner.storage.DurableLearnerStore", "LogUpkeep.purge",
                         Mix.ERASURES, "E[38]: .* a dead"),
                 Arguments.of("leaves snapshots", ERASER, "Eraser.rewriteSnapshots", Mix.ERASURES, "E[38]: .* snapshot"),
                 Arguments.of("leaves checkpoints", CheckpointStore.class.getName(), "BufferedValues.erase",

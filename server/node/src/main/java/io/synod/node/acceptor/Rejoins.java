@@ -13,17 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Lets an operator bring back an acceptor that has lost its state (rule S10). Any thread but the loop's may call. */
-public final class Rejoins {
+public record Rejoins(NodeCore core, Acceptor acceptor) {
 
     private record Answer(@Nullable String obstacle, RejoinStatus standing, RejoinRemedy remedy) {}
-
-    private final NodeCore core;
-    private final Acceptor acceptor;
-
-    Rejoins(NodeCore core, Acceptor acceptor) {
-        this.core = core;
-        this.acceptor = acceptor;
-    }
 
     /**
      * Returns the status of the acceptor and of its rejoin.

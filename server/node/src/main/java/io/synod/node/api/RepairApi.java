@@ -33,7 +33,7 @@ public final class RepairApi {
             .problem(409, "This learner keeps nothing on disk, or its store has failed (stopped)",
                     "this learner keeps its log in memory (paxos.learner.storage)", ProblemType.NO_STORE,
                     ProblemType.STOPPED)
-            .handledBy(served -> request -> request.json(served.learner().repairCalls().scrub()));
+            .handledBy(served -> request -> request.json(served.learner().repairs().scrub()));
 
     static final Call SCRUB_NODE = new Call("POST", "/actuator/scrub/node", "scrubNode",
             "Check what a start needs besides the learner's store").at(ACCEPTOR, LEARNER).unpublished()

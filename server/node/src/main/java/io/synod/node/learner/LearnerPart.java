@@ -183,14 +183,13 @@ public final class LearnerPart implements RolePart {
         }
         repairer.add(new MissingFailures(log, peers, failures::takeDemand, failures::keep));
         this.backups = new Backups(new Backups.Owner(configuration.cluster(), configuration.id()),
-                copies(), log, store, checkpoints,
-                inspection, scheduler);
+                copies(), log, store, checkpoints, inspection, scheduler);
         this.inherited = new InheritedErasures(erasureRecord, log, calls.erasures(), scheduler);
         this.eraser = new Eraser(repairs.walk(), maintenance, store, checkpoints, copies());
         this.diskWatch = watchDisk(configuration.freeBytesMin(), loop);
         this.outputs = new LearnerOutputs(role, log, store, calls, erasureRecord, catchUp, fetcher, host.statusLog());
         this.probe = new LearnerProbe(role, configuration.quorums(), storeProbe());
-        this.repairCalls = new RepairCalls(repairs, store, copies());
+        this.repairCalls = new RepairCalls(repairs, copies());
     }
 
     /**
@@ -218,7 +217,7 @@ public final class LearnerPart implements RolePart {
         PeerHoldings holdings =
                 new PeerHoldings(this::held, role(), host.loop(), log, peers,
                         () -> host.newest().learners().stream().map(Member::id).toList());
-        return new LearnerRepairs(repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
+        return new LearnerRepairs(store(), repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
                 store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
                 scheduler()), maintenance);
     }

@@ -1,5 +1,8 @@
 package io.synod.node.learner;
 
+import io.synod.answer.HistoryStatus;
+import io.synod.answer.ProblemType;
+import io.synod.answer.ScrubBegun;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointStore;
@@ -15,11 +18,17 @@ import io.synod.node.learner.repair.Repairer;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.storage.CopyReader;
-import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
+import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
+import io.synod.node.policy.repair.Scrub;
+import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
+import io.synod.retention.Holding;
+import io.synod.retention.HoldingLines;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -32,6 +41,7 @@ public final class LearnerRepairs {
     /** The beginning of the log is taken only while so much more is free than new instances need. */
     private static final long SPARE_BYTES = 64 << 20;
 
+    private final LearnerStore store;
     private final Repairer repairer;
     private final PeerHoldings holdings;
     private final Maintenance maintenance;
@@ -40,9 +50,12 @@ public final class LearnerRepairs {
     private @Nullable Scrubber scrubber;
     /** Only the store's thread uses this field once it runs. */
     private InstanceRanges holes = InstanceRanges.NONE;
+    /** The instances that have been holes since the start, or since an operator has last asked for a scrub. */
     private final AtomicReference<InstanceRanges> found = new AtomicReference<>(InstanceRanges.NONE);
 
-    LearnerRepairs(Repairer repairer, PeerHoldings holdings, ErasureWalk walk, Maintenance maintenance) {
+    LearnerRepairs(LearnerStore store, Repairer repairer, PeerHoldings holdings, ErasureWalk walk,
+            Maintenance maintenance) {
+        this.store = store;
         this.repairer = repairer;
         this.holdings = holdings;
         this.walk = walk;
@@ -54,20 +67,18 @@ public final class LearnerRepairs {
     StoreInspection heal(LearnerStorage storage, KeptRetention retention, CheckpointStore checkpoints, PeerCalls peers,
             CatchUpClient catchUp, @Nullable MissingCheckpoints fetcher) throws IOException {
         KeptRetention.Storage onDisk = Objects.requireNonNull(storage.retention());
-        DurableLearnerStore store = onDisk.store();
         LearnerServiceSettings settings = storage.configuration();
-        repairer.add(new DamageCheck(store.healing(), maintenance, () -> {
+        repairer.add(new DamageCheck(onDisk.store().healing(), maintenance, () -> {
             // If the loop has no room now, the next attempt asks again.
             var unused = walk.loop().execute(walk.learner()::takeSnapshot);
         }));
         instances = new MissingInstances(storage.copies(), walk, maintenance, holdings, peers, catchUp,
-                directory -> CopyReader.open(directory, store.engine(), walk.log().logId(), settings.continuation()),
+                directory -> CopyReader.open(directory, onDisk.store().engine(), walk.log().logId(), settings.continuation()),
                 retention::knowsLimits, () -> walk.log().availability().isMember()
                         && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(),
-                onDisk, checkpoints, walk.record(), maintenance, repairer,
-                walk.scheduler());
+                onDisk, checkpoints, walk.record(), maintenance, repairer, walk.scheduler());
         repairer.add(scrubber);
         return new StoreInspection(onDisk, checkpoints, maintenance, holdings, scrubber, fetcher, repairer,
                 walk.scheduler());
@@ -103,18 +114,46 @@ public final class LearnerRepairs {
         return scrubber;
     }
 
-    /** Returns the instances that have been holes since the start, or since {@link #forgetHealed}. */
-    InstanceRanges found() {
-        return found.accumulateAndGet(holdings.own().holes(), InstanceRanges::union);
+    /** Returns the present state. It waits neither for the loop nor for the disk. */
+    public HistoryStatus status() {
+        // The scrub is looked at first, so that a pass that has ended is shown with all its holes.
+        HistoryStatus.ScrubStatus scrub = scrubber == null ? null : statusOf(scrubber);
+        Holding own = holdings.own();
+        return new HistoryStatus(HoldingLines.of(own), own.holes().toString(),
+                instances == null ? 0 : instances.healedInstances(), instances == null ? 0 : instances.fetchedBytes(),
+                scrub);
     }
 
-    void forgetHealed() {
+    private HistoryStatus.ScrubStatus statusOf(Scrubber scrubber) {
+        Scrub.Progress now = scrubber.progress();
+        long first = holdings.own().first();
+        // The last percent stands for the snapshots and checkpoints.
+        int percent = Math.clamp(100 * (now.next() - first) / Math.max(1, now.through() + 1 - first), 0, 99);
+        Instant ended = Instant.ofEpochMilli(now.endedMillis()).truncatedTo(ChronoUnit.SECONDS);
+        return new HistoryStatus.ScrubStatus(now.passes(), now.passes() == 0 ? null : ended.toString(),
+                now.isRunning() ? percent : null, scrubber.readBytes(),
+                found.accumulateAndGet(holdings.own().holes(), InstanceRanges::union).toString(),
+                scrubber.damagedFiles());
+    }
+
+    /** Begins a pass of the scrub. */
+    public ScrubBegun scrub() {
+        Scrubber running = onDisk(scrubber);
+        if (store.failure() != null) {
+            throw ProblemException.conflict(ProblemType.STOPPED, "this learner's store failed: " + store.failure());
+        }
         found.updateAndGet(before -> holdings.own().holes());
+        // An operator may have put a file back.
+        repairer.hurry(Subject.INSTANCES);
+        return new ScrubBegun(running.request());
     }
 
-    /** Ends the pauses between attempts to heal, since an operator may have put a file back. */
-    void hurryHealing() {
-        repairer.hurry(Subject.INSTANCES);
+    static <T> T onDisk(@Nullable T part) {
+        if (part == null) {
+            throw ProblemException.conflict(ProblemType.NO_STORE,
+                    "this learner keeps its log in memory (paxos.learner.storage)");
+        }
+        return part;
     }
 
     ErasureWalk walk() {

@@ -6,8 +6,6 @@ import java.net.InetSocketAddress;
 /** A UDP address cannot be bound, because it is in use or does not belong to this host. */
 public final class UdpBindException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     private final InetSocketAddress bind;
 
     public UdpBindException(InetSocketAddress bind, IOException cause) {

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProblemException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
     private static final int TOO_MANY_REQUESTS = 429;
 
     private final int status;

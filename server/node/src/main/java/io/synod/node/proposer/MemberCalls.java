@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Shows an operator the cluster's members, and asks the leader to change them. Any thread but the loop's may call. */
-public final class MemberCalls {
+public record MemberCalls(NodeCore core, Proposer proposer, PeerDirectory peers, LeavingLearners leaving) {
 
     /** A node that was just started may take this long to be heard. */
     private static final long HEAR_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
@@ -40,18 +40,6 @@ public final class MemberCalls {
 
     /** The proposer would make the change, but the learners must first be asked what they hold. */
     private record Checked(Membership present, Membership next, long trimmed) implements Attempt {}
-
-    private final NodeCore core;
-    private final Proposer proposer;
-    private final PeerDirectory peers;
-    private final LeavingLearners leaving;
-
-    MemberCalls(NodeCore core, Proposer proposer, PeerDirectory peers, LeavingLearners leaving) {
-        this.leaving = leaving;
-        this.core = core;
-        this.proposer = proposer;
-        this.peers = peers;
-    }
 
     /**
      * Returns the members of the cluster.

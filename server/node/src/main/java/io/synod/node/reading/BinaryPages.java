@@ -19,19 +19,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Pages of the log for the library. Thread-safe. */
-public final class BinaryPages {
+public record BinaryPages(DeliveredLog log, StreamChecks checks) {
 
     /** A learner mostly delivers an instance within this time after a client has heard of it. */
     private static final long LAG_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long BYTES_MAX = 1 << 20;
-
-    private final DeliveredLog log;
-    private final StreamChecks checks;
-
-    public BinaryPages(DeliveredLog log, StreamChecks checks) {
-        this.log = log;
-        this.checks = checks;
-    }
 
     /**
      * Returns a page. For one that needs only what the caller has seen, the acceptors are asked only if this learner

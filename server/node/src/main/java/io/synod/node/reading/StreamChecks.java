@@ -6,10 +6,8 @@ import io.synod.learner.session.ConsumerState;
 import io.synod.learner.state.LogState;
 import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
-import io.synod.node.learner.call.ConsumerCalls;
-import io.synod.node.learner.call.Consumers;
+import io.synod.node.learner.ServedCalls;
 import io.synod.node.learner.call.KeyLookup;
-import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
@@ -55,20 +53,14 @@ public final class StreamChecks {
 
     private final DeliveredLog log;
     private final StreamIndex index;
-    private final KeyLookup keys;
-    private final Consumers consumers;
-    private final ConsumerCalls consumerCalls;
-    private final ReadIndexes readIndexes;
+    private final ServedCalls calls;
     private final Scheduler scheduler;
 
     public StreamChecks(LearnerPart learner) {
         this.scheduler = learner.scheduler();
         this.log = learner.log();
         this.index = learner.index();
-        this.keys = learner.calls().keys();
-        this.consumers = learner.calls().consumers();
-        this.consumerCalls = learner.calls().consumerCalls();
-        this.readIndexes = learner.calls().readIndexes();
+        this.calls = learner.calls();
     }
 
     /**
@@ -76,13 +68,13 @@ public final class StreamChecks {
      */
     public int level() throws InterruptedException {
         index.start();
-        int level = consumers.ask(LogState::level);
+        int level = calls.consumers().ask(LogState::level);
         if (level >= Levels.STREAMS) {
             return level;
         }
         // This learner may not have delivered the log's beginning or its upgrade yet.
         awaitPresent();
-        return consumers.ask(LogState::level);
+        return calls.consumers().ask(LogState::level);
     }
 
     /**
@@ -90,7 +82,7 @@ public final class StreamChecks {
      * before.
      */
     public void awaitPresent() throws InterruptedException {
-        var unused = readIndexes.await(ReadPosition.WAIT_MILLIS_DEFAULT);
+        var unused = calls.readIndexes().await(ReadPosition.WAIT_MILLIS_DEFAULT);
         if (!log.await(() -> log.last() > 0, BEGIN_NANOS, scheduler)) {
             throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
                     "the log has not begun yet: no proposer has led");
@@ -114,13 +106,13 @@ public final class StreamChecks {
 
     /** As {@link KeyLookup#find}. */
     public KeyFindings findKeys(List<Digest> digests) throws InterruptedException {
-        return keys.find(digests);
+        return calls.keys().find(digests);
     }
 
     /** As {@link KeyLookup#find}, for a question by HTTP. */
     public byte[] findKeys(InputStream body) throws IOException, InterruptedException {
         try {
-            return keys.find(KeyFindings.keysIn(body.readNBytes(KeyFindings.QUESTION_BYTES_MAX + 1))).toBytes();
+            return calls.keys().find(KeyFindings.keysIn(body.readNBytes(KeyFindings.QUESTION_BYTES_MAX + 1))).toBytes();
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(String.valueOf(e.getMessage()));
         }
@@ -160,7 +152,7 @@ public final class StreamChecks {
         }
         endOwnersAgainst(append.moves(), rights,
                 conditions.stream().allMatch(finding -> finding.kind() == AppendFindings.Kind.UNCHANGED));
-        return consumers.ask(state -> new AppendFindings(own, conditions,
+        return calls.consumers().ask(state -> new AppendFindings(own, conditions,
                 append.moves().stream().map(move -> found(move, state.consumer(move.consumer()))).toList(),
                 state.consumerCount(),
                 append.moves().stream().map(move -> fenceAgainst(move, state.consumer(move.consumer()))).toList()));
@@ -178,18 +170,18 @@ public final class StreamChecks {
         }
         for (AtomicAppend.Move move : moves) {
             if (!move.hasEpoch() && !isQuestion(move) && mayTakeFenceOff(move, rights)) {
-                var unused = consumerCalls.run(move.consumer(), OwnerCalls.expire());
+                var unused = calls.consumerCalls().run(move.consumer(), OwnerCalls.expire());
             }
         }
         if (conditionsHold) {
-            consumerCalls.makeWay(moves);
+            calls.consumerCalls().makeWay(moves);
         }
     }
 
     private boolean mayTakeFenceOff(AtomicAppend.Move move, Rights rights) throws InterruptedException {
-        ConsumerState state = consumers.see(move.consumer()).state();
+        ConsumerState state = calls.consumers().see(move.consumer()).state();
         return state.fence() != 0 && (rights.mayChangeConsumer(move.consumer()) || !state.isOwnedAt(state.epoch())
-                || consumerCalls.wasAttempted(move));
+                || calls.consumerCalls().wasAttempted(move));
     }
 
     /** A move from nowhere to nowhere is how a client asks for a position, and that question gets the true one. */

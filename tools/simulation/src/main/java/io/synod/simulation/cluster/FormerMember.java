@@ -21,6 +21,7 @@ import io.synod.runtime.IncompatibleNodeException;
 import io.synod.runtime.Node;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.simulation.check.FormerLogCheck;
+import io.synod.simulation.disk.SimulatedFileSystem;
 import io.synod.simulation.failure.RunFailure;
 import io.synod.simulation.node.AcceptorStores;
 import io.synod.simulation.node.HostedRoles;
@@ -35,8 +36,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,27 +44,6 @@ import org.jspecify.annotations.Nullable;
  * down. Its learner has no service: the store has whatever the learner has delivered, and nobody can call it.
  */
 final class FormerMember implements HostObserver, Host.Environment {
-
-    /** The directory of a store, as far as the notes of ended logs need it. */
-    private static final class SimulatedDirectory implements EndedLogNotes.Directory {
-
-        private final Set<String> names = new TreeSet<>();
-
-        @Override
-        public List<String> list() {
-            return List.copyOf(names);
-        }
-
-        @Override
-        public void create(String name) {
-            names.add(name);
-        }
-
-        @Override
-        public String pathOf(String name) {
-            return name;
-        }
-    }
 
     private final Cluster cluster;
     private final FormerLogCheck check;
@@ -76,8 +54,8 @@ final class FormerMember implements HostObserver, Host.Environment {
     private final NodeId name;
     private final @Nullable SimulatedAcceptorTable acceptorStore;
     private final StorageId learnerStore;
-    private final EndedLogNotes notes =
-            new EndedLogNotes(List.of(new SimulatedDirectory()), Logger.of(EndedLogNotes.class).quiet());
+    private final EndedLogNotes notes = new EndedLogNotes(List.of(new SimulatedFileSystem().getPath("/")),
+            Logger.of(EndedLogNotes.class).quiet());
     private final Host host;
     private @Nullable AcceptorRecords records;
     private @Nullable Learner learner;

@@ -5,6 +5,7 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.storage.LogChange;
 import io.synod.node.learner.storage.LogTable;
+import io.synod.node.learner.storage.LogUpkeep;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** A learner's table. Writes take time, and a crash leaves the whole of the commit in progress or nothing of it. */
-final class SimulatedLogTable implements LogTable {
+final class SimulatedLogTable implements LogTable, LogUpkeep {
 
     private static final byte[] NONE = {};
     private static final int FILE_INSTANCES = 64;
@@ -298,4 +299,9 @@ final class SimulatedLogTable implements LogTable {
 
     @Override
     public void close() {}
+
+    @Override
+    public LogUpkeep upkeep() {
+        return this;
+    }
 }

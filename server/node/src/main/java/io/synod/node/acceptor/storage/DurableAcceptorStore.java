@@ -286,14 +286,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
             return;
         }
         log.error("The store in {} failed, and the acceptor votes no more: {}", path, cause.toString());
-        try {
-            Objects.requireNonNull(directory).markFailed(cause);
-        } catch (IOException e) {
-            log.error(
-                    "The store's failure could not be recorded in {} either ({}): make "
-                            + "sure that this acceptor is not started on that store again",
-                    path, e.toString());
-        }
+        Objects.requireNonNull(directory).markFailed(cause);
     }
 
     @Override

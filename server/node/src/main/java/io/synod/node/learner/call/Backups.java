@@ -59,8 +59,6 @@ public final class Backups {
     /** The store gives no copy on which a learner could start. */
     private static final class UnsoundException extends IOException {
 
-        private static final long serialVersionUID = 1L;
-
         UnsoundException(IOException cause) {
             super(cause.getMessage(), cause);
         }

@@ -5,8 +5,6 @@ import java.io.IOException;
 /** A checkpoint is not stored, and nothing of it is left behind. */
 public final class CheckpointRefusedException extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     /** The reason for a refusal. */
     public enum Reason {
         /** The store has as many newer checkpoints as it keeps, or a later deletion of the same object. */

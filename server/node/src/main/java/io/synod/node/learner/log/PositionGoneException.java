@@ -7,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 /** Reports that a position of the delivered log is not retained any more (rule S12). */
 public final class PositionGoneException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     private final long firstInstance;
     private final @Nullable Long checkpoint;
     private final boolean isElsewhere;

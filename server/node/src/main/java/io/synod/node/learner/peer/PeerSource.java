@@ -35,7 +35,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Asks one learner ({@link PeerServer}) for its log and snapshots. One part of the log is in memory at a time. */
-public final class PeerSource {
+public record PeerSource(URI peer, PeerCalls peers) {
 
     /** Takes a part of the log. */
     @FunctionalInterface
@@ -101,14 +101,6 @@ public final class PeerSource {
         public void close() {
             response.disconnect();
         }
-    }
-
-    private final URI peer;
-    private final PeerCalls peers;
-
-    PeerSource(URI peer, PeerCalls peers) {
-        this.peer = peer;
-        this.peers = peers;
     }
 
     /**

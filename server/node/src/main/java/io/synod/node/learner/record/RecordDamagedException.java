@@ -5,11 +5,8 @@ import io.synod.protocol.InstanceRanges;
 /** An instance's record was durable, but cannot be read any more. The message names the damage and its place. */
 public final class RecordDamagedException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     private final long instance;
-    private final long first;
-    private final long last;
+    private final InstanceRanges.Range hole;
     private final boolean isLost;
 
     public RecordDamagedException(long instance, String what, Throwable cause) {
@@ -20,16 +17,14 @@ public final class RecordDamagedException extends RuntimeException {
     public RecordDamagedException(long instance, InstanceRanges.Range hole, String what, Throwable cause) {
         super("what is stored of instance " + instance + " is damaged: " + what, cause);
         this.instance = instance;
-        this.first = hole.first();
-        this.last = hole.last();
+        this.hole = hole;
         this.isLost = false;
     }
 
     private RecordDamagedException(RecordDamagedException here, InstanceRanges.Range lost) {
         super(here.getMessage(), here.getCause());
         this.instance = here.instance;
-        this.first = lost.first();
-        this.last = lost.last();
+        this.hole = lost;
         this.isLost = true;
     }
 
@@ -45,7 +40,7 @@ public final class RecordDamagedException extends RuntimeException {
 
     /** Returns the unreadable instances around the damaged one, as far as they are known. */
     public InstanceRanges.Range hole() {
-        return new InstanceRanges.Range(first, last);
+        return hole;
     }
 
     /** Returns the instance whose record is damaged. */

@@ -85,7 +85,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private final KnownDamage damage = new KnownDamage(this::wake);
     private final StoredRecords records = new StoredRecords(damage);
     private final StoreHealing healing;
-    private final StoreErasures erasures;
+    private final StoreWork work;
     private NavigableMap<Long, Bytes> unfinished = Collections.emptyNavigableMap();
 
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -134,8 +134,7 @@ public final class DurableLearnerStore implements LearnerStore {
         this.logEngine = logEngine;
         this.scheduler = scheduler;
         this.pacing = pacing;
-        StoreWork work = new StoreWork(records, change -> hand(change, 0), ended, scheduler);
-        erasures = new StoreErasures(path, records, work);
+        work = new StoreWork(records, change -> hand(change, 0), ended, scheduler);
         healing = new StoreHealing(work, damage, this::extent);
         thread = scheduler.newThread("paxos-learner-storage", this::run);
     }
@@ -172,7 +171,7 @@ public final class DurableLearnerStore implements LearnerStore {
         LogTable engine = logEngine.open(opened.engine(), opened.identity());
         table = engine;
         records.open(engine);
-        engine.whenUnreadable(damage::found);
+        engine.upkeep().whenUnreadable(damage::found);
         LogTable.Loaded loaded = engine.load();
         opened.requireAllRecovered(loaded.commit(), reached, marks);
         if (isContinued(loaded)) {
@@ -270,12 +269,21 @@ public final class DurableLearnerStore implements LearnerStore {
 
     @Override
     public void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
-        erasures.rewrite(instances);
+        if (instances.isEmpty()) {
+            return;
+        }
+        if (instances.getFirst().instance() > records.stored()) {
+            work.awaitCommits();
+        }
+        work.change(engine -> engine.upkeep().rewrite(instances));
     }
 
     @Override
     public void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException {
-        erasures.rewrite(snapshot);
+        if (!records.snapshots().contains(snapshot.instance())) {
+            work.awaitCommits();
+        }
+        work.change(engine -> engine.upkeep().rewrite(snapshot));
     }
 
     /** Does nothing, because retention keeps the log after each snapshot. */
@@ -284,7 +292,14 @@ public final class DurableLearnerStore implements LearnerStore {
 
     @Override
     public void purge(long through) throws IOException, InterruptedException {
-        erasures.purge(through);
+        // A peer's snapshot that replaces the log may still wait for its commit.
+        work.awaitCommits();
+        work.change(engine -> {
+            long bytes = engine.upkeep().purge();
+            log.info("The store in {} is purged for the erasures up to instance {}; {} bytes of its files were"
+                    + " rewritten", path, through, bytes);
+        });
+        work.commit(new LogChange.ErasuresDropped(0, through + 1));
     }
 
     @Override
@@ -392,7 +407,7 @@ public final class DurableLearnerStore implements LearnerStore {
             made.complete(true);
             tell();
             if (reclaims) {
-                engine.reclaim(range.first());
+                engine.upkeep().reclaim(range.first());
             }
             // Only a cut by retention is reported, not a log that a peer's snapshot replaced.
             if (group.changes().stream().anyMatch(LogChange.Cut.class::isInstance)) {
@@ -430,12 +445,7 @@ public final class DurableLearnerStore implements LearnerStore {
         ended.complete(true);
         log.error("The store in {} failed, and the learner stops: {}", path, cause.toString());
         if (!(cause instanceof ResourceExhaustedException)) {
-            try {
-                Objects.requireNonNull(directory).markFailed(cause);
-            } catch (IOException e) {
-                log.error("The store's failure could not be recorded in {} either ({}): make sure that this learner is"
-                        + " not started on that store again", path, e.toString());
-            }
+            Objects.requireNonNull(directory).markFailed(cause);
         }
         tell();
     }

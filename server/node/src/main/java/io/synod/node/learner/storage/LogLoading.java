@@ -168,8 +168,8 @@ final class LogLoading {
     private static Path keepRemnant(Path path, StoreDirectory opened, LogTable engine, LogTable.Loaded loaded,
             long last) throws IOException {
         try {
-            var unused = engine.mendOtherFiles();
-            engine.mend(new Range(last + 1, loaded.last()));
+            var unused = engine.upkeep().mendOtherFiles();
+            engine.upkeep().mend(new Range(last + 1, loaded.last()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the start was interrupted");

@@ -1,7 +1,5 @@
 package io.synod.node.learner.storage;
 
-import io.synod.learner.output.Delivered;
-import io.synod.learner.output.LearnerSnapshot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
@@ -10,11 +8,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.function.BiConsumer;
 
 /**
  * The engine operations that a learner's store needs. One thread makes one commit at a time, and any thread may read.
- * One other thread at a time may check, mend, fill, rewrite and purge meanwhile.
  */
 public interface LogTable extends LogReader {
 
@@ -48,7 +44,7 @@ public interface LogTable extends LogReader {
     }
 
     /**
-     * The outcome of a {@linkplain #check check}.
+     * The outcome of a {@linkplain LogUpkeep#check check}.
      *
      * @param covered the instances that were checked; some of them may be cut
      * @param bytes how many bytes were read
@@ -88,42 +84,7 @@ public interface LogTable extends LogReader {
      */
     void copyTo(Path directory) throws IOException;
 
-    /**
-     * Reads the file that has a committed instance anew, so that the engine compares all of it with its checksums. An
-     * instance in no file is checked together with some of its neighbours. A damaged file that has lost no kept record
-     * is mended at once.
-     *
-     * @throws IOException if the check cannot be made now, which says nothing about the records
-     */
-    Checked check(long instance) throws IOException, InterruptedException;
-
-    /**
-     * Checks the files that have no instances, and mends those that are damaged. A snapshot that cannot be read has no
-     * record afterwards.
-     *
-     * @return how many bytes were read
-     */
-    long mendOtherFiles() throws IOException, InterruptedException;
-
-    /**
-     * Replaces the damaged or missing files of some instances by files with the records that can still be read. The
-     * other instances have no record afterwards. A crash loses no readable record, and readers miss none meanwhile.
-     */
-    void mend(InstanceRanges.Range instances) throws IOException, InterruptedException;
-
-    /**
-     * Durably stores the records of instances that are missing, damaged or cut, and mends their files if necessary.
-     * Cut instances are kept only once a {@link LogChange.Prepended} follows, with no reclaim or purge in between.
-     *
-     * @param instances consecutive instances in ascending order, none after the last committed one
-     */
-    void fill(List<Delivered> instances) throws IOException, InterruptedException;
-
-    /**
-     * Sets who is told, with the error, of the unreadable instances that any mending is about to drop. A rewrite and a
-     * purge mend the damaged files that they meet.
-     */
-    void whenUnreadable(BiConsumer<InstanceRanges, String> listener);
+    LogUpkeep upkeep();
 
     /** Returns the damaged and missing files that mendings have dropped. It does not wait for the disk. */
     default List<DroppedFiles.Folder> droppedFiles() {
@@ -135,22 +96,6 @@ public interface LogTable extends LogReader {
 
     /** Removes from the files what a truncation has dropped, so that they show it to nobody who reads them singly. */
     default void mergeTruncation() throws IOException, InterruptedException {}
-
-    /** Frees the disk space of cut instances where that is cheap. */
-    void reclaim(long first);
-
-    /** Durably replaces the records of committed instances, except those that are cut. */
-    void rewrite(List<Delivered> instances) throws IOException, InterruptedException;
-
-    /** Durably replaces the record of a committed snapshot, unless the snapshot is dropped. */
-    void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException;
-
-    /**
-     * Removes from the files each record that was rewritten, cut or dropped before the call.
-     *
-     * @return how many bytes of files were rewritten since the previous purge
-     */
-    long purge() throws IOException, InterruptedException;
 
     /** Makes a running rewrite or purge, and each later one, fail soon. Any thread may call it. */
     void stopErasing();

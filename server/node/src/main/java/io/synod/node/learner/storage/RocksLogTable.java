@@ -1,7 +1,5 @@
 package io.synod.node.learner.storage;
 
-import io.synod.learner.output.Delivered;
-import io.synod.learner.output.LearnerSnapshot;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.protocol.InstanceRanges;
@@ -18,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -151,31 +148,6 @@ final class RocksLogTable implements LogTable {
     }
 
     @Override
-    public Checked check(long instance) throws IOException, InterruptedException {
-        return upkeep.check(instance);
-    }
-
-    @Override
-    public long mendOtherFiles() throws IOException, InterruptedException {
-        return upkeep.mendOtherFiles();
-    }
-
-    @Override
-    public void mend(InstanceRanges.Range instances) throws IOException, InterruptedException {
-        upkeep.mend(instances);
-    }
-
-    @Override
-    public void fill(List<Delivered> instances) throws IOException, InterruptedException {
-        upkeep.fill(instances);
-    }
-
-    @Override
-    public void whenUnreadable(BiConsumer<InstanceRanges, String> listener) {
-        upkeep.whenUnreadable(listener);
-    }
-
-    @Override
     public List<DroppedFiles.Folder> droppedFiles() {
         return dropped.folders();
     }
@@ -197,23 +169,8 @@ final class RocksLogTable implements LogTable {
     }
 
     @Override
-    public void reclaim(long first) {
-        upkeep.reclaim(first);
-    }
-
-    @Override
-    public void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
-        upkeep.rewrite(instances);
-    }
-
-    @Override
-    public void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException {
-        upkeep.rewrite(snapshot);
-    }
-
-    @Override
-    public long purge() throws IOException, InterruptedException {
-        return upkeep.purge();
+    public LogUpkeep upkeep() {
+        return upkeep;
     }
 
     @Override

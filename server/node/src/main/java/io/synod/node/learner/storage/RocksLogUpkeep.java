@@ -31,11 +31,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/**
- * Checks, mends, fills, rewrites and purges the files of a learner's engine, as {@link LogTable} describes. These run
- * one at a time, while another thread commits.
- */
-final class RocksLogUpkeep {
+/** Keeps up the files of a learner's RocksDB. */
+final class RocksLogUpkeep implements LogUpkeep {
 
     @FunctionalInterface
     private interface Attempt<T> {
@@ -63,7 +60,8 @@ final class RocksLogUpkeep {
         mending = new FileMending(engine, List.of(log, snapshots));
     }
 
-    void whenUnreadable(BiConsumer<InstanceRanges, String> told) {
+    @Override
+    public void whenUnreadable(BiConsumer<InstanceRanges, String> told) {
         listener = told;
     }
 
@@ -71,7 +69,8 @@ final class RocksLogUpkeep {
         lostSnapshots.addAll(unreadSnapshots);
     }
 
-    synchronized LogTable.Checked check(long instance) throws IOException, InterruptedException {
+    @Override
+    public synchronized LogTable.Checked check(long instance) throws IOException, InterruptedException {
         mendAfterCompaction();
         InstanceRanges kept = extent.instances();
         FileCheck check = despiteDamage(
@@ -89,7 +88,8 @@ final class RocksLogUpkeep {
                 isHole ? "the store has no record of " + unreadable.inWords() : check.damage());
     }
 
-    synchronized long mendOtherFiles() throws IOException, InterruptedException {
+    @Override
+    public synchronized long mendOtherFiles() throws IOException, InterruptedException {
         rescueReturnedFiles();
         long bytes = engine.mendOwnFiles();
         if (!dropped.isAnyAwaited()) {
@@ -117,7 +117,8 @@ final class RocksLogUpkeep {
         }
     }
 
-    synchronized void mend(Range instances) throws IOException, InterruptedException {
+    @Override
+    public synchronized void mend(Range instances) throws IOException, InterruptedException {
         mend(log, instances.first(), instances.last());
     }
 
@@ -125,7 +126,8 @@ final class RocksLogUpkeep {
         var unused = despiteDamage(() -> mending.mend(family, first, last));
     }
 
-    synchronized void fill(List<Delivered> instances) throws IOException, InterruptedException {
+    @Override
+    public synchronized void fill(List<Delivered> instances) throws IOException, InterruptedException {
         if (instances.isEmpty()) {
             return;
         }
@@ -142,7 +144,8 @@ final class RocksLogUpkeep {
         });
     }
 
-    synchronized void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
+    @Override
+    public synchronized void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
         TreeMap<Long, Delivered> kept = new TreeMap<>();
         instances.forEach(delivered -> kept.put(delivered.instance(), delivered));
         kept.headMap(extent.first()).clear();
@@ -165,7 +168,8 @@ final class RocksLogUpkeep {
         }
     }
 
-    synchronized void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException {
+    @Override
+    public synchronized void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException {
         despiteDamage("cannot rewrite a record", open -> {
             if (!open.purge().replace(open.family(SNAPSHOTS), new TreeSet<>(List.of(snapshot.instance())),
                     at -> LogRecords.record(snapshot), extent.commits(), extent.snapshots()::contains).isEmpty()) {
@@ -174,7 +178,8 @@ final class RocksLogUpkeep {
         });
     }
 
-    synchronized long purge() throws IOException, InterruptedException {
+    @Override
+    public synchronized long purge() throws IOException, InterruptedException {
         despiteDamage("cannot purge its files", open -> {
             FilePurge purge = open.purge();
             // Whole files go first, so that no merge reads them.
@@ -212,7 +217,8 @@ final class RocksLogUpkeep {
     }
 
     /** Any thread may reclaim, also while the other operations run. */
-    void reclaim(long first) {
+    @Override
+    public void reclaim(long first) {
         long begunNanos = System.nanoTime();
         filled = InstanceRanges.NONE;
         try {

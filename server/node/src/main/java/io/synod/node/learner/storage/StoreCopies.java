@@ -12,11 +12,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,31 +32,19 @@ public final class StoreCopies implements AutoCloseable {
         void writeTo(Path directory) throws IOException;
     }
 
-    private static final class Entry {
-        private final Kind kind;
-        private boolean isAcquired;
-        private boolean exists;
-        private long usedNanos;
-        private long erasedThrough = Long.MAX_VALUE;
-
-        private Entry(Kind kind) {
-            this.kind = kind;
-        }
-    }
-
     static final int BACKUPS_MAX = 16;
     private static final Logger logger = Logger.of(DurableLearnerStore.class);
     /** A copy has this name while it is made or deleted, so that it exists whole or not at all. */
     private static final String PARTIAL = "remnant.partial";
     private static final Duration CLOSE_MAX = Duration.ofSeconds(1);
 
+    final long freeBytesMin;
     private final Path data;
-    private final long freeBytesMin;
     private final Scheduler scheduler;
     private final Map<Path, CopyReader> remnants = new ConcurrentSkipListMap<>();
     /** The copies that commands use, the least recently used first. */
     @GuardedBy("this")
-    private final LinkedHashMap<Path, Entry> entries = new LinkedHashMap<>();
+    private final LinkedHashMap<Path, StoreCopy> entries = new LinkedHashMap<>();
     @GuardedBy("this")
     private @Nullable ScheduledThread expiry;
     @GuardedBy("this")
@@ -163,58 +149,47 @@ public final class StoreCopies implements AutoCloseable {
     /** Returns the copy of a name, which need not exist, and waits while another thread has it. */
     public synchronized StoreCopy acquire(Kind kind, String name) throws InterruptedException {
         Path path = kind.in(data, name);
-        while (entries.computeIfAbsent(path, any -> new Entry(kind)).isAcquired) {
+        while (true) {
+            StoreCopy copy = entries.computeIfAbsent(path, any -> new StoreCopy(this, kind, path));
+            if (!copy.isAcquired) {
+                copy.isAcquired = true;
+                return copy;
+            }
             wait();
         }
-        entry(path).isAcquired = true;
-        return new StoreCopy(this, path, freeBytesMin);
     }
 
-    @GuardedBy("this")
-    private Entry entry(Path path) {
-        return Objects.requireNonNull(entries.get(path));
-    }
-
-    synchronized void release(Path path) {
-        Entry entry = Objects.requireNonNull(entries.remove(path));
-        entry.isAcquired = false;
-        entry.usedNanos = scheduler.nanoTime();
-        if (entry.exists) {
-            entries.put(path, entry);
+    synchronized void release(StoreCopy copy) {
+        entries.remove(copy.path());
+        copy.isAcquired = false;
+        copy.usedNanos = scheduler.nanoTime();
+        if (copy.exists) {
+            entries.put(copy.path(), copy);
             wakeExpiry();
         }
         notifyAll();
     }
 
-    synchronized void begin(Path path, LongSupplier erasedThrough) throws IOException {
-        delete(path);
-        List<Path> backups = new ArrayList<>();
-        entries.forEach((other, entry) -> {
-            if (entry.kind == Kind.BACKUP && !entry.isAcquired) {
-                backups.add(other);
-            }
-        });
-        if (entry(path).kind == Kind.BACKUP && backups.size() >= BACKUPS_MAX) {
-            delete(backups.getFirst());
+    synchronized void begin(StoreCopy copy, LongSupplier erasedThrough) throws IOException {
+        delete(copy);
+        List<StoreCopy> idle =
+                entries.values().stream().filter(other -> other.kind == copy.kind && !other.isAcquired).toList();
+        if (idle.size() >= BACKUPS_MAX) {
+            delete(idle.getFirst());
         }
-        entry(path).exists = true;
-        entry(path).erasedThrough = erasedThrough.getAsLong();
+        copy.exists = true;
+        copy.erasedThrough = erasedThrough.getAsLong();
     }
 
-    synchronized boolean exists(Path path) {
-        return entry(path).exists;
-    }
-
-    synchronized void delete(Path path) throws IOException {
-        StoreFiles.deleteTree(path);
-        Entry entry = entry(path);
-        if (entry.erasedThrough < awaitedErasure) {
+    synchronized void delete(StoreCopy copy) throws IOException {
+        StoreFiles.deleteTree(copy.path());
+        if (copy.erasedThrough < awaitedErasure) {
             onChange.run();
         }
-        entry.exists = false;
-        entry.erasedThrough = Long.MAX_VALUE;
-        if (!entry.isAcquired) {
-            entries.remove(path);
+        copy.exists = false;
+        copy.erasedThrough = Long.MAX_VALUE;
+        if (!copy.isAcquired) {
+            entries.remove(copy.path());
         }
     }
 
@@ -227,7 +202,7 @@ public final class StoreCopies implements AutoCloseable {
     public synchronized long erasedThrough(long erasure, Runnable whenChanged) throws IOException {
         awaitedErasure = erasure;
         onChange = whenChanged;
-        long through = entries.values().stream().mapToLong(entry -> entry.erasedThrough).filter(at -> at < erasure)
+        long through = entries.values().stream().mapToLong(copy -> copy.erasedThrough).filter(at -> at < erasure)
                 .min().orElse(Long.MAX_VALUE);
         if (through < erasure) {
             wakeExpiry();
@@ -249,22 +224,21 @@ public final class StoreCopies implements AutoCloseable {
     /** Deletes the copies that were unused for too long, and returns the nanoseconds until the next one is. */
     synchronized long expire() {
         long nextNanos = Long.MAX_VALUE;
-        for (Path path : List.copyOf(entries.keySet())) {
-            Entry entry = entry(path);
-            long idleNanosMax = entry.erasedThrough < awaitedErasure ? entry.kind.idleNanosMaxDuringErasure
-                    : entry.kind.idleNanosMax;
-            if (entry.isAcquired || idleNanosMax == Long.MAX_VALUE) {
+        for (StoreCopy copy : List.copyOf(entries.values())) {
+            long idleNanosMax = copy.erasedThrough < awaitedErasure ? copy.kind.idleNanosMaxDuringErasure
+                    : copy.kind.idleNanosMax;
+            if (copy.isAcquired || idleNanosMax == Long.MAX_VALUE) {
                 continue;
             }
-            long leftNanos = entry.usedNanos + idleNanosMax - scheduler.nanoTime();
+            long leftNanos = copy.usedNanos + idleNanosMax - scheduler.nanoTime();
             try {
                 if (leftNanos <= 0 || !isOpen) {
-                    delete(path);
+                    delete(copy);
                 } else {
                     nextNanos = Math.min(nextNanos, leftNanos);
                 }
             } catch (IOException e) {
-                logger.error("Delete {}, which may have erased values. The learner cannot: {}", path, e.toString());
+                logger.error("Delete {}, which may have erased values. The learner cannot: {}", copy.path(), e);
                 nextNanos = Math.min(nextNanos, idleNanosMax);
             }
         }

@@ -50,14 +50,19 @@ public final class StoreCopy implements AutoCloseable {
         }
     }
 
+    final Kind kind;
+    // The registry's monitor guards the changes of the following four fields.
+    boolean isAcquired;
+    boolean exists;
+    long usedNanos;
+    long erasedThrough = Long.MAX_VALUE;
     private final StoreCopies registry;
     private final Path path;
-    private final long freeBytesMin;
 
-    StoreCopy(StoreCopies registry, Path path, long freeBytesMin) {
+    StoreCopy(StoreCopies registry, Kind kind, Path path) {
         this.registry = registry;
+        this.kind = kind;
         this.path = path;
-        this.freeBytesMin = freeBytesMin;
     }
 
     public Path path() {
@@ -67,19 +72,19 @@ public final class StoreCopy implements AutoCloseable {
     /**
      * Deletes what the copy had, and registers it anew. Its directory does not exist on return.
      *
-     * @param erasedThrough supplies the instance after which erasures are to wait for the copy's deletion
+     * @param erased supplies the instance after which erasures are to wait for the copy's deletion
      */
-    public void begin(LongSupplier erasedThrough) throws IOException {
-        registry.begin(path, erasedThrough);
+    public void begin(LongSupplier erased) throws IOException {
+        registry.begin(this, erased);
     }
 
     /** Returns whether the copy was begun, and has been neither deleted nor unused for too long. */
     public boolean exists() {
-        return registry.exists(path);
+        return exists;
     }
 
     public void delete() throws IOException {
-        registry.delete(path);
+        registry.delete(this);
     }
 
     /**
@@ -100,7 +105,7 @@ public final class StoreCopy implements AutoCloseable {
 
     /** @throws ProblemException if so many bytes would leave the learner too little room */
     public void requireRoom(long bytes) throws IOException {
-        if (StoreDirectory.freeBytes(path) - freeBytesMin < bytes) {
+        if (StoreDirectory.freeBytes(path) - registry.freeBytesMin < bytes) {
             delete();
             throw ProblemException.conflict(ProblemType.NO_ROOM, "the disk of " + path.getParent()
                     + " has no room for " + bytes + " bytes of a backup beside "
@@ -131,6 +136,6 @@ public final class StoreCopy implements AutoCloseable {
     /** Releases the copy, which is unused from now on. */
     @Override
     public void close() {
-        registry.release(path);
+        registry.release(this);
     }
 }

@@ -61,7 +61,7 @@ public final class StoreHealing {
         InstanceRanges stored = InstanceRanges.of(records.first(), records.stored());
         List<LogTable.Checked> outcome = new ArrayList<>();
         work.change(engine -> {
-            LogTable.Checked checked = engine.check(instance);
+            LogTable.Checked checked = engine.upkeep().check(instance);
             outcome.add(checked);
             damage.confirmed(checked.unreadable().intersection(stored), checked.what());
             for (Range range : damage.holes().intersection(InstanceRanges.of(checked.covered()))
@@ -100,7 +100,7 @@ public final class StoreHealing {
         AtomicLong bytes = new AtomicLong();
         List<Long> lost = new ArrayList<>();
         work.change(engine -> {
-            bytes.set(engine.mendOtherFiles());
+            bytes.set(engine.upkeep().mendOtherFiles());
             for (long instance : records.snapshots()) {
                 if (engine.readSnapshot(instance).length < Long.BYTES) {
                     lost.add(instance);
@@ -124,7 +124,7 @@ public final class StoreHealing {
     /** Replaces the files that have confirmed holes by sound ones, which can be copied. Returns all holes. */
     public InstanceRanges mendHoles() throws IOException, InterruptedException {
         for (Range hole : damage.holes().minus(damage.unexamined()).ranges()) {
-            work.change(engine -> engine.mend(hole));
+            work.change(engine -> engine.upkeep().mend(hole));
         }
         return damage.holes();
     }
@@ -151,7 +151,7 @@ public final class StoreHealing {
             try {
                 outcome.add(records.load(instance));
             } catch (IOException e) {
-                engine.mend(new Range(instance, instance));
+                engine.upkeep().mend(new Range(instance, instance));
                 outcome.add(records.load(instance));
             }
         });
@@ -169,7 +169,7 @@ public final class StoreHealing {
         if (range.last() + 1 == records.first()) {
             // The commit that has last cut the log may still be deleting the files of these instances.
             work.awaitCommits();
-            work.change(engine -> engine.fill(instances));
+            work.change(engine -> engine.upkeep().fill(instances));
             long millis = instances.stream().mapToLong(one -> LogEntry.Timestamp.of(one.batch()))
                     .filter(stamp -> stamp != LogEntry.Timestamp.NONE).findFirst().orElse(Long.MAX_VALUE);
             return prepend(range, new Mark(millis, instances.stream().mapToLong(LogRecords::length).sum()));
@@ -177,7 +177,7 @@ public final class StoreHealing {
         if (!InstanceRanges.of(range).minus(damage.holes()).isEmpty()) {
             return false;
         }
-        work.change(engine -> engine.fill(instances));
+        work.change(engine -> engine.upkeep().fill(instances));
         damage.closed(InstanceRanges.of(range));
         return true;
     }

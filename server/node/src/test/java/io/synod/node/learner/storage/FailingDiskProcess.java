@@ -28,7 +28,7 @@ final class FailingDiskProcess {
                 case "flush" -> failSyncsOfFlush(rig);
                 default -> {
                     Files.writeString(FAULT, "kill - " + args[1] + " 0");
-                    rig.table.fill(rig.instances(5, 5));
+                    rig.table.upkeep().fill(rig.instances(5, 5));
                     Files.delete(FAULT);
                 }
             }
@@ -41,28 +41,28 @@ final class FailingDiskProcess {
         String sector = "read " + file.getFileName() + " " + offset + " " + (offset + 511);
 
         Files.writeString(FAULT, "open .sst 0 0");
-        assertThatThrownBy(() -> rig.table.check(1)).isInstanceOf(ResourceExhaustedException.class);
-        assertThatThrownBy(() -> rig.table.mend(ALL)).isInstanceOf(ResourceExhaustedException.class);
+        assertThatThrownBy(() -> rig.table.upkeep().check(1)).isInstanceOf(ResourceExhaustedException.class);
+        assertThatThrownBy(() -> rig.table.upkeep().mend(ALL)).isInstanceOf(ResourceExhaustedException.class);
 
         Files.writeString(FAULT, "read .sst 0 " + Long.MAX_VALUE);
-        assertThatThrownBy(() -> rig.table.mend(ALL)).hasMessageContaining("the disk gives no part");
+        assertThatThrownBy(() -> rig.table.upkeep().mend(ALL)).hasMessageContaining("the disk gives no part");
 
         Files.writeString(FAULT, sector);
         assertThatThrownBy(() -> rig.table.read(5)).hasMessageContaining("pread");
         var passed = passSoon();
-        rig.table.mend(ALL);
+        rig.table.upkeep().mend(ALL);
         assertThat(passed.get()).isTrue();
         rig.requireRecords(1, 20);
 
         Files.writeString(FAULT, sector);
-        rig.table.mend(ALL);
+        rig.table.upkeep().mend(ALL);
         assertThat(rig.scrub(1)).isEqualTo(rig.dropped).hasToString("5");
         assertThat(file).doesNotExist();
 
         // The engine is closed for this mending, and cannot be opened again at once.
         rig.flip(rig.marker(6));
         Files.writeString(FAULT, "open LOCK 0 0");
-        assertThatThrownBy(() -> rig.table.mend(ALL)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> rig.table.upkeep().mend(ALL)).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> rig.table.read(7)).isInstanceOf(ResourceExhaustedException.class);
         Files.delete(FAULT);
         rig.append(1);
@@ -86,7 +86,7 @@ final class FailingDiskProcess {
         Files.writeString(FAULT, "sync .log 0 0");
         assertThatThrownBy(() -> rig.append(1)).hasMessageContaining("sync");
         Files.delete(FAULT);
-        assertThatThrownBy(() -> rig.table.mend(ALL)).hasMessageContaining("the store has failed");
+        assertThatThrownBy(() -> rig.table.upkeep().mend(ALL)).hasMessageContaining("the store has failed");
     }
 
     private static void failSyncsOfFlush(TableRig rig) throws IOException {

@@ -1,12 +1,8 @@
 package io.synod.node.learner.storage;
 
-import io.synod.learner.output.Delivered;
-import io.synod.learner.output.LearnerSnapshot;
-import io.synod.protocol.InstanceRanges;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /** An engine whose disk fails at one commit. */
 final class FailingLogTable implements LogTable {
@@ -57,48 +53,8 @@ final class FailingLogTable implements LogTable {
     }
 
     @Override
-    public Checked check(long instance) throws IOException, InterruptedException {
-        return table.check(instance);
-    }
-
-    @Override
-    public long mendOtherFiles() throws IOException, InterruptedException {
-        return table.mendOtherFiles();
-    }
-
-    @Override
-    public void mend(InstanceRanges.Range instances) throws IOException, InterruptedException {
-        table.mend(instances);
-    }
-
-    @Override
-    public void fill(List<Delivered> instances) throws IOException, InterruptedException {
-        table.fill(instances);
-    }
-
-    @Override
-    public void whenUnreadable(BiConsumer<InstanceRanges, String> listener) {
-        table.whenUnreadable(listener);
-    }
-
-    @Override
-    public void reclaim(long first) {
-        table.reclaim(first);
-    }
-
-    @Override
-    public void rewrite(List<Delivered> instances) throws IOException, InterruptedException {
-        table.rewrite(instances);
-    }
-
-    @Override
-    public void rewrite(LearnerSnapshot snapshot) throws IOException, InterruptedException {
-        table.rewrite(snapshot);
-    }
-
-    @Override
-    public long purge() throws IOException, InterruptedException {
-        return table.purge();
+    public LogUpkeep upkeep() {
+        return table.upkeep();
     }
 
     @Override

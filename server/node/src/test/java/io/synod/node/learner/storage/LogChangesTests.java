@@ -66,8 +66,8 @@ class LogChangesTests {
             rig.commit(new LogChange.Cut(2), new LogChange.SnapshotDropped(3));
             rig.word = "rewritten";
 
-            rig.table.rewrite(rig.instances(1, 5));
-            rig.table.rewrite(TableRig.snapshot(3));
+            rig.table.upkeep().rewrite(rig.instances(1, 5));
+            rig.table.upkeep().rewrite(TableRig.snapshot(3));
 
             rig.requireRecords(3, 5);
             assertThat(FileSearch.holding(rig.engine, rig.marker(2))).isEmpty();
@@ -79,10 +79,10 @@ class LogChangesTests {
     void aBeginningThatIsTakenBackIsKeptAndCanBeRewritten() throws Exception {
         try (TableRig rig = filled()) {
             rig.commit(new LogChange.Cut(4));
-            rig.table.fill(rig.instances(3, 4));
+            rig.table.upkeep().fill(rig.instances(3, 4));
             rig.commit(new LogChange.Prepended(3, 5, TableRig.MARK));
             rig.word = "rewritten";
-            rig.table.rewrite(rig.instances(3, 5));
+            rig.table.upkeep().rewrite(rig.instances(3, 5));
             rig.restart();
 
             assertThat(rig.loaded.first()).isEqualTo(3);

@@ -58,13 +58,13 @@ class LogMendingTests {
         rig.append(3);
         rig.flip(rig.marker(15));
 
-        LogTable.Checked checked = rig.table.check(12);
+        LogTable.Checked checked = rig.table.upkeep().check(12);
         assertThat(checked.covered()).isEqualTo(new Range(11, 20));
         assertThat(checked.bytes()).isEqualTo(Files.size(damaged));
         assertThat(checked.what()).contains(damaged.toString());
         assertThat(rig.scrub(1)).hasToString("15");
 
-        rig.table.fill(rig.instances(15, 15));
+        rig.table.upkeep().fill(rig.instances(15, 15));
         assertThat(rig.dropped).hasToString("15");
         assertThat(rig.scrub(1).ranges()).isEmpty();
         rig.requireRecords(1, 33);
@@ -104,14 +104,14 @@ class LogMendingTests {
             rig.restart();
             assertThat(rig.scrub(1).ranges()).containsExactly(lost);
 
-            rig.table.mend(lost);
+            rig.table.upkeep().mend(lost);
             rig.table.copyTo(store.resolve("copy" + i));
             rig.restart();
             assertThat(List.of(rig.loaded.first(), rig.last)).containsExactly(1L, 30L);
             assertThat(rig.scrub(1).ranges()).containsExactly(lost);
             assertThatThrownBy(() -> rig.table.requireReadable(lost.last(), lost.last()))
                     .hasMessageContaining("missing");
-            rig.table.fill(rig.instances(lost.first(), lost.last()));
+            rig.table.upkeep().fill(rig.instances(lost.first(), lost.last()));
             rig.requireRecords(1, 30);
         }
         rig.close();
@@ -158,7 +158,7 @@ class LogMendingTests {
         rig.restartWithoutAFile();
         rig.requireRecords(1, 20);
         rig.flip(rig.marker(5));
-        rig.table.mend(new Range(1, 20));
+        rig.table.upkeep().mend(new Range(1, 20));
         assertThat(rig.dropped).hasToString("5");
         assertThat(rig.scrub(1)).hasToString("5,21-30");
     }
@@ -168,11 +168,11 @@ class LogMendingTests {
         Path file = rig.appendFile(10);
         Path away = Files.move(file, store.resolve("away"));
         rig.restart();
-        rig.table.fill(rig.instances(1, 10));
+        rig.table.upkeep().fill(rig.instances(1, 10));
         rig.table.reviewDroppedFiles(rig.table.droppedFiles());
         Files.move(away, file);
 
-        rig.table.mendOtherFiles();
+        rig.table.upkeep().mendOtherFiles();
 
         assertThat(file).doesNotExist();
         rig.requireRecords(1, 10);
@@ -194,10 +194,10 @@ class LogMendingTests {
         }
         Files.delete(rig.fileWith("<erased>"));
         rig.restart();
-        rig.table.mend(new Range(5, 5));
+        rig.table.upkeep().mend(new Range(5, 5));
 
         assertThat(rig.scrub(1)).hasToString("5");
-        rig.table.purge();
+        rig.table.upkeep().purge();
         assertThat(FileSearch.holding(store, rig.marker(5))).isEmpty();
     }
 
@@ -215,7 +215,7 @@ class LogMendingTests {
         rig.append(500);
         assertThat(rig.scrub(1)).hasToString(isAbove ? "11-13" : "1-10");
 
-        rig.table.mend(new Range(1, 13));
+        rig.table.upkeep().mend(new Range(1, 13));
         rig.restart();
         assertThat(rig.scrub(1)).isEqualTo(rig.dropped).hasToString(isAbove ? "11-13" : "1-10");
         rig.requireRecords(14, 513);
@@ -236,10 +236,10 @@ class LogMendingTests {
         assertThat(rig.last).isEqualTo(far);
 
         rig.commit(new LogChange.Prepended(1, far + 1, TableRig.MARK));
-        rig.table.fill(rig.instances(20, 30));
+        rig.table.upkeep().fill(rig.instances(20, 30));
         rig.restart();
         assertThat(rig.scrub(1)).hasToString("1-19,31-" + far);
-        rig.table.purge();
+        rig.table.upkeep().purge();
         assertThat(FileSearch.holding(store, rig.marker(5))).isEmpty();
     }
 
@@ -248,7 +248,7 @@ class LogMendingTests {
     void aLogIsTruncatedIntoAHoleAndEmptied() throws Exception {
         rig.appendFile(10);
         rig.restartWithoutAFile();
-        rig.table.mend(new Range(16, 20));
+        rig.table.upkeep().mend(new Range(16, 20));
         rig.truncate(15);
         rig.restart();
         assertThat(rig.scrub(1)).hasToString("11-15");
@@ -271,10 +271,10 @@ class LogMendingTests {
     void aBeginningIsFilledBackwardsWithoutRewritingWhatIsThere() throws Exception {
         rig.skipTo(1_000);
         rig.append(10);
-        rig.table.fill(rig.instances(991, 1_000));
+        rig.table.upkeep().fill(rig.instances(991, 1_000));
         List<Path> files = new ArrayList<>(List.of(rig.fileWith(rig.marker(1_005))));
         for (long first = 981; first > 0; first -= 10) {
-            rig.table.fill(rig.instances(first, first + 9));
+            rig.table.upkeep().fill(rig.instances(first, first + 9));
             files.add(rig.fileWith(rig.marker(first)));
             rig.commit(new LogChange.Prepended(first, first + 10, TableRig.MARK));
             rig.appendFile(1);
@@ -291,10 +291,10 @@ class LogMendingTests {
     void filledRecordsThatAreNotKeptYetOutliveAMending() throws Exception {
         rig.appendFile(20);
         rig.commit(new LogChange.Cut(10));
-        rig.table.fill(rig.instances(6, 10));
+        rig.table.upkeep().fill(rig.instances(6, 10));
         rig.flip(rig.marker(2));
-        assertThat(rig.table.check(11).what()).isNotEmpty();
-        assertThat(rig.table.check(11).what()).isEmpty();
+        assertThat(rig.table.upkeep().check(11).what()).isNotEmpty();
+        assertThat(rig.table.upkeep().check(11).what()).isEmpty();
         rig.commit(new LogChange.Prepended(6, 11, TableRig.MARK));
         rig.requireRecords(6, 20);
     }
@@ -332,7 +332,7 @@ class LogMendingTests {
                     rig.requireRecords(1, 20);
                     Files.delete(rig.fileWith(rig.marker(1)));
                     Files.delete(rig.fileWith(rig.marker(11)));
-                    assertThat(rig.table.check(1).what()).contains("is missing");
+                    assertThat(rig.table.upkeep().check(1).what()).contains("is missing");
                 }
             } finally {
                 isDone.set(true);
@@ -361,7 +361,7 @@ class LogMendingTests {
             }
             assertThat(logged.text()).contains("A compaction has met a damaged file", damaged.toString());
         }
-        rig.table.check(rig.last);
+        rig.table.upkeep().check(rig.last);
         assertThat(rig.dropped).hasToString("5");
         rig.restart();
         assertThat(rig.scrub(1)).hasToString("5");
@@ -374,7 +374,7 @@ class LogMendingTests {
         rig.appendFile(20);
         rig.flip(rig.marker(15));
         rig.commit(new LogChange.Cut(10));
-        rig.table.purge();
+        rig.table.upkeep().purge();
         assertThat(rig.scrub(11)).isEqualTo(rig.dropped).hasToString("15");
         assertThat(FileSearch.holding(store, rig.marker(3))).isEmpty();
     }
@@ -385,7 +385,7 @@ class LogMendingTests {
         rig.appendFile(10);
         Path file = rig.flip(rig.marker(5));
         rig.table.measureRoomBy(() -> 0);
-        assertThatThrownBy(() -> rig.table.mend(new Range(5, 5))).hasMessageContaining("0 bytes free");
+        assertThatThrownBy(() -> rig.table.upkeep().mend(new Range(5, 5))).hasMessageContaining("0 bytes free");
         assertThat(FileSearch.holding(store, rig.marker(6))).containsExactly(file);
         rig.append(1);
     }

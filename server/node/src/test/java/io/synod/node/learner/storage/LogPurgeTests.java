@@ -117,7 +117,7 @@ class LogPurgeTests {
 
     private void requireThatAPurgeRemovesTheSecret() throws IOException, InterruptedException {
         assertThat(holding(store, SECRET)).isNotEmpty();
-        var unused = table.purge();
+        var unused = table.upkeep().purge();
         assertThat(holding(store, SECRET)).isEmpty();
         LogTable.Loaded loaded = table.load();
         assertThat(loaded.last()).isEqualTo(last);
@@ -141,11 +141,11 @@ class LogPurgeTests {
         for (int bytes : new int[] {LITTLE, MUCH, LITTLE}) {
             appendFour(bytes, at -> at % 4 == 2);
         }
-        table.rewrite(erased(10, 6, 2));
+        table.upkeep().rewrite(erased(10, 6, 2));
         assertThat(LogRecords.read(6, table.read(6))).isEqualTo(erased(6).getFirst());
         appendFour(LITTLE, at -> at == 14);
-        table.rewrite(erased(14));
-        var unused = table.purge();
+        table.upkeep().rewrite(erased(14));
+        var unused = table.upkeep().purge();
 
         assertThat(holding(store, SECRET)).isEmpty();
         assertThat(LogRecords.read(7, table.read(7))).isEqualTo(instance(7, KEPT, MUCH));
@@ -158,12 +158,12 @@ class LogPurgeTests {
             appendFour(bytes, at -> at <= 10);
         }
         commit(new LogChange.Cut(10));
-        table.reclaim(11);
-        table.rewrite(erased(9, 2));
+        table.upkeep().reclaim(11);
+        table.upkeep().rewrite(erased(9, 2));
 
         requireThatAPurgeRemovesTheSecret();
         assertThat(table.read(9)).isEmpty();
-        assertThat(table.purge()).as("the next purge has nothing to rewrite").isZero();
+        assertThat(table.upkeep().purge()).as("the next purge has nothing to rewrite").isZero();
     }
 
     @Test
@@ -184,8 +184,8 @@ class LogPurgeTests {
         table.close();
         try (RocksEngine engine = openEngine()) {
             engine.db().disableFileDeletions();
-            engine.purge().deleteBelow(engine.family(1), 2);
-            FutureTask<Long> finished = new FutureTask<>(engine.purge()::finish);
+            engine.upkeep().purge().deleteBelow(engine.family(1), 2);
+            FutureTask<Long> finished = new FutureTask<>(engine.upkeep().purge()::finish);
             Thread purging = new Thread(finished);
             purging.start();
             await().until(() -> purging.getState() == Thread.State.TIMED_WAITING || finished.isDone());
@@ -231,7 +231,7 @@ class LogPurgeTests {
         }
         commit(new LogChange.SnapshotDropped(8));
         for (long at : new long[] {4, 8, 12}) {
-            table.rewrite(snapshot(at, KEPT, LITTLE));
+            table.upkeep().rewrite(snapshot(at, KEPT, LITTLE));
         }
         appendFour(LITTLE, _ -> false);
         commit(new LogChange.SnapshotTaken(snapshot(last, SECRET, LITTLE), MARK));
@@ -249,13 +249,13 @@ class LogPurgeTests {
             appendFour(MUCH, at -> at % 12 == 6);
         }
         commit(new LogChange.SnapshotTaken(snapshot(last, KEPT, 4 * MUCH), MARK));
-        var unused = table.purge();
+        var unused = table.upkeep().purge();
         List<Path> before = sortedFiles(MUCH);
         appendFour(LITTLE, _ -> false);
 
-        table.rewrite(erased(66, 54, 42, 30, 18, 6));
+        table.upkeep().rewrite(erased(66, 54, 42, 30, 18, 6));
 
-        assertThat(table.purge()).isBetween(6 * 4L * MUCH, 7 * 4L * MUCH);
+        assertThat(table.upkeep().purge()).isBetween(6 * 4L * MUCH, 7 * 4L * MUCH);
         assertThat(holding(store, SECRET)).isEmpty();
         assertThat(before).hasSize(19).filteredOn(Files::notExists).hasSize(6);
     }
@@ -264,8 +264,8 @@ class LogPurgeTests {
     void neitherAStreamThatIsEverywhereNorFrequentErasuresMultiplyTheFiles() throws Exception {
         for (int i = 0; i < 2 * 8 + 4; i++) {
             appendFour(LITTLE, _ -> true);
-            table.rewrite(erased(LongStream.range(0, last).map(back -> last - back).limit(6).toArray()));
-            var unused = table.purge();
+            table.upkeep().rewrite(erased(LongStream.range(0, last).map(back -> last - back).limit(6).toArray()));
+            var unused = table.upkeep().purge();
         }
 
         assertThat(holding(store, SECRET)).isEmpty();
@@ -284,9 +284,9 @@ class LogPurgeTests {
             crashes.add(crash());
             return Long.MAX_VALUE;
         });
-        table.rewrite(erased(10, 6));
+        table.upkeep().rewrite(erased(10, 6));
         int duringRewrite = crashes.size();
-        var unused = table.purge();
+        var unused = table.upkeep().purge();
 
         assertThat(duringRewrite).isPositive().isLessThan(crashes.size());
         for (int step = 0; step < crashes.size(); step++) {
@@ -323,8 +323,8 @@ class LogPurgeTests {
         Delivered erased = erased(6).getFirst();
         table.close();
         try (RocksEngine engine = openEngine()) {
-            assertThatThrownBy(() -> engine.purge().replace(engine.family(1), new TreeSet<>(List.of(6L)), _ -> {
-                engine.purge().stop();
+            assertThatThrownBy(() -> engine.upkeep().purge().replace(engine.family(1), new TreeSet<>(List.of(6L)), _ -> {
+                engine.upkeep().purge().stop();
                 return LogRecords.record(erased);
             }, new ReentrantLock(), _ -> true)).hasMessageContaining("Incomplete");
         }
@@ -345,8 +345,8 @@ class LogPurgeTests {
             AtomicInteger stepsWithRoom = new AtomicInteger(failures);
             table.measureRoomBy(() -> stepsWithRoom.getAndDecrement() > 0 ? Long.MAX_VALUE : 1_000);
             try {
-                table.rewrite(erased(6));
-                var unused = table.purge();
+                table.upkeep().rewrite(erased(6));
+                var unused = table.upkeep().purge();
                 break;
             } catch (IOException e) {
                 assertThat(e).hasMessageContaining("has 1000 bytes free");
@@ -367,10 +367,10 @@ class LogPurgeTests {
         Path file = sortedFiles(MUCH).getFirst();
         StoreRig.flipBit(file, MUCH + MUCH / 2);
 
-        table.rewrite(erased(8));
-        table.purge();
+        table.upkeep().rewrite(erased(8));
+        table.upkeep().purge();
         assertThat(holding(store, SECRET)).isEmpty();
-        assertThat(table.check(8).unreadable()).hasToString("6");
+        assertThat(table.upkeep().check(8).unreadable()).hasToString("6");
         appendFour(LITTLE, _ -> false);
         appendFour(MUCH, _ -> false);
     }

@@ -87,10 +87,10 @@ class MendingFaultsTests {
                 assertThat(rig.last).isEqualTo(12);
                 rig.requireRecords(1, 4);
                 rig.requireRecords(6, 12);
-                rig.table.purge();
+                rig.table.upkeep().purge();
                 assertThat(FileSearch.holding(store, rig.marker(4))).hasSize(1);
                 assertThat(FileSearch.holding(store, rig.marker(15))).isEmpty();
-                rig.table.fill(rig.instances(5, 5));
+                rig.table.upkeep().fill(rig.instances(5, 5));
                 rig.requireRecords(1, 12);
             }
         }

@@ -65,7 +65,7 @@ class OtherFilesMendingTests {
         assertThat(rig.loaded.snapshots()).containsOnlyKeys(sound);
         rig.table.copyTo(store.resolve("copy"));
 
-        assertThat(rig.table.mendOtherFiles()).isPositive();
+        assertThat(rig.table.upkeep().mendOtherFiles()).isPositive();
         assertThat(rig.table.readSnapshot(2)).isEmpty();
         rig.restart();
         assertThat(rig.loaded.snapshots()).containsOnlyKeys(sound);
@@ -78,7 +78,7 @@ class OtherFilesMendingTests {
         rig.commit(new LogChange.SnapshotDropped(2));
         takeSnapshots(1);
         rig.flip("<snapshot 3>");
-        rig.table.rewrite(TableRig.snapshot(3));
+        rig.table.upkeep().rewrite(TableRig.snapshot(3));
         rig.restart();
         assertThat(rig.loaded.snapshots()).containsOnlyKeys(1L);
     }
@@ -87,7 +87,7 @@ class OtherFilesMendingTests {
     void aPurgeRemovesADroppedSnapshotWhoseDeletionHasAFileOfItsOwn() throws Exception {
         takeSnapshots(2);
         rig.commit(new LogChange.SnapshotDropped(1));
-        rig.table.purge();
+        rig.table.upkeep().purge();
         assertThat(FileSearch.holding(store, "<snapshot 1>")).isEmpty();
     }
 
@@ -98,7 +98,7 @@ class OtherFilesMendingTests {
         Path away = Files.move(file, store.resolve("away"));
         rig.restart();
         Files.move(away, file);
-        rig.table.purge();
+        rig.table.upkeep().purge();
         assertThat(FileSearch.holding(store, "<snapshot 1>")).isEmpty();
     }
 
@@ -115,7 +115,7 @@ class OtherFilesMendingTests {
                 rig.table.settle();
             }
         } else {
-            rig.table.mendOtherFiles();
+            rig.table.upkeep().mendOtherFiles();
         }
         rig.restart();
         assertThat(rig.loaded.first()).isEqualTo(3);
@@ -134,9 +134,9 @@ class OtherFilesMendingTests {
             Files.delete(manifest);
         }
         if (RocksDB.rocksdbVersion().getMajor() < 11) {
-            assertThatThrownBy(rig.table::mendOtherFiles).hasMessageContaining("MANIFEST");
+            assertThatThrownBy(rig.table.upkeep()::mendOtherFiles).hasMessageContaining("MANIFEST");
         } else {
-            rig.table.mendOtherFiles();
+            rig.table.upkeep().mendOtherFiles();
             rig.restart();
         }
         rig.append(1);

@@ -132,7 +132,7 @@ class RocksLogTableTests {
             List<Path> files = sortedFiles();
             assertThat(files).hasSize(2);
             table.commit(commits++, List.of(new LogChange.Cut(8)));
-            table.reclaim(9);
+            table.upkeep().reclaim(9);
             assertThat(sortedFiles()).containsExactly(files.getLast());
         }
     }

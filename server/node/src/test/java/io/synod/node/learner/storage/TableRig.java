@@ -54,7 +54,7 @@ final class TableRig implements AutoCloseable {
     private void open() throws IOException {
         table = RocksLogTable.open(engine, IDENTITY);
         loaded = table.load();
-        table.whenUnreadable((instances, _) -> dropped = dropped.union(instances));
+        table.upkeep().whenUnreadable((instances, _) -> dropped = dropped.union(instances));
         last = loaded.last();
         commit = loaded.commit();
     }
@@ -140,7 +140,7 @@ final class TableRig implements AutoCloseable {
     InstanceRanges scrub(long first) throws IOException, InterruptedException {
         InstanceRanges unreadable = InstanceRanges.NONE;
         for (long at = first; at <= last;) {
-            LogTable.Checked checked = table.check(at);
+            LogTable.Checked checked = table.upkeep().check(at);
             assertThat(checked.covered().contains(at)).isTrue();
             unreadable = unreadable.union(checked.unreadable());
             at = checked.covered().last() + 1;
