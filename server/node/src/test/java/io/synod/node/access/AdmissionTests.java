@@ -197,6 +197,19 @@ class AdmissionTests {
         assertThat(calls).containsExactly("end", "abort");
     }
 
+    @Test
+    void aConnectionIsWatchedAfterATimeWithoutAny() throws InterruptedException {
+        Caller withdrawn = new Caller("app", HttpRole.READER).validWhile(() -> false);
+        TokenWatch.start(withdrawn, () -> {}, () -> {}).close();
+        // The shared task ends at its next look, and nothing shows that.
+        Thread.sleep(400);
+
+        AtomicBoolean isEnded = new AtomicBoolean();
+        try (var _ = TokenWatch.start(withdrawn, () -> isEnded.set(true), () -> {})) {
+            await().untilTrue(isEnded);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"learner-0,true", "app.LOCALHOST,true", "127.0.0.1,true", "[::1],true", "site.example,false",
             "localhost.example,false", "127.0.0.1.example,false"})

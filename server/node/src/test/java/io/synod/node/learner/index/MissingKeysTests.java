@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class MissingKeysTests {
             } else {
                 writer.keyedValue(new SessionId(1, 0), instance - 1L, Bytes.ofUtf8("k" + instance), Bytes.ofUtf8("v"));
             }
-            Bytes batch = writer.take();
+            Bytes batch = writer.timestamp(System.currentTimeMillis()).take();
             whole.append(new Delivered(instance, batch, sessions.apply(instance, batch)));
         }
         doAnswer(call -> {
@@ -71,7 +72,11 @@ class MissingKeysTests {
     }
 
     private KeyIndex open() {
-        return new KeyIndex(log, IndexRig.index(whole, null), directory, IndexEngine.Opener.ROCKS, Duration.ofDays(1),
+        return open(log);
+    }
+
+    private KeyIndex open(DeliveredLog of) {
+        return new KeyIndex(of, IndexRig.index(whole, null), directory, IndexEngine.Opener.ROCKS, Duration.ofDays(1),
                 Scheduler.SYSTEM);
     }
 
@@ -130,6 +135,32 @@ class MissingKeysTests {
         try (KeyIndex index = open()) {
             assertThat(found(index, new SessionLimits(1, 1, 12, 1_000))).containsExactly(2L, 3L);
             assertThat(found(index, new SessionLimits(1, 1, 1_000, 12))).containsExactly(2L, 3L, 4L);
+        }
+    }
+
+    @Test
+    void aRestartKeepsTheAgeOfEachKeyAndReadsNothingAgain() throws InterruptedException {
+        for (int start = 0; start < 2; start++) {
+            try (KeyIndex index = open()) {
+                assertThat(index.exists()).isEqualTo(start > 0);
+                assertThat(found(index, new SessionLimits(1, 1, 1_000, 12))).containsExactly(2L, 3L, 4L);
+            }
+            damaged = LAST;
+        }
+    }
+
+    @Test
+    void aBeginningThatTheLearnerTakesBackIsIndexed() throws InterruptedException {
+        DeliveredLog cut = new DeliveredLog(4, Long.MAX_VALUE);
+        cut.nameLog(whole.logId());
+        IntStream.rangeClosed(1, LAST).forEach(at -> cut.append(Objects.requireNonNull(whole.unmasked(at))));
+        try (KeyIndex index = open(cut)) {
+            assertThat(found(index, TINY)).startsWith(7L);
+        }
+
+        try (KeyIndex index = open()) {
+            await().until(() -> found(index, TINY) != null);
+            assertThat(found(index, TINY)).startsWith(2L);
         }
     }
 }

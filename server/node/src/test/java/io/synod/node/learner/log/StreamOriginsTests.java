@@ -98,4 +98,15 @@ class StreamOriginsTests {
         assertThat(isLost(origins, "new", 5)).isFalse();
         assertThat(isLost(origins, "new", 6)).isTrue();
     }
+
+    @Test
+    void t10AGapCountsFromItsFirstInstanceThroughItsLast() {
+        StreamOrigins origins = noted(small(), 1, 2);
+        origins.skip(5);
+        noted(origins, 6, 7);
+
+        assertThat(isLost(origins, "new", 4)).isTrue();
+        assertThat(origins.offer(new Gap(5, 7))).isEmpty();
+        assertThat(origins.offer(new Gap(6, 7))).isNotEmpty();
+    }
 }

@@ -2,6 +2,7 @@ package io.synod.node.learner.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.synod.node.learner.repair.Maintenance.Job;
 import io.synod.node.policy.repair.MaintenanceQueue;
@@ -9,6 +10,7 @@ import io.synod.node.policy.repair.MaintenanceQueue.Lane;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,5 +64,23 @@ class MaintenanceTests {
             })).hasMessage("no room");
         }
         assertThatThrownBy(() -> maintenance.call(() -> true)).hasMessageContaining("about to end");
+    }
+
+    @Test
+    void theCloseWaitsForAKeeperWithoutInterruptingItAndRefusesTheNextJob() {
+        AtomicBoolean isWritten = new AtomicBoolean();
+        CompletableFuture<Boolean> next;
+        try (Maintenance maintenance = new Maintenance(Scheduler.SYSTEM)) {
+            var _ = maintenance.request(new Job("keep", Lane.OBJECTS, () -> {
+                await().until(maintenance::isClosed);
+                isWritten.set(true);
+                return Duration.ZERO;
+            }));
+            next = maintenance.request(new Job("next", Lane.OBJECTS, () -> Duration.ZERO));
+            assertThat(maintenance.isClosed()).isFalse();
+        }
+
+        assertThat(isWritten).isTrue();
+        assertThat(next).isCompletedWithValue(false);
     }
 }
