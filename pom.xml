@@ -85,6 +85,8 @@
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
+    <pitest.version>1.30.2</pitest.version>
+    <pitest-junit5-plugin.version>1.2.3</pitest-junit5-plugin.version>
     <rocksdb.version>11.8.1</rocksdb.version>
 
     <maven.main.skip>false</maven.main.skip>
