@@ -42,6 +42,7 @@ class MissingKeysTests {
 
     private final DeliveredLog whole = Logs.inMemory(64, Long.MAX_VALUE);
     private final DeliveredLog log = mock(DeliveredLog.class, delegatesTo(whole));
+    private final SessionTable sessions = SessionTable.ofLog(SessionLimits.DEFAULT, new LearnerRules());
     private volatile long damaged;
 
     @TempDir
@@ -51,17 +52,8 @@ class MissingKeysTests {
     MissingKeysTests() {
         RocksDB.loadLibrary();
         whole.nameLog(new LogId(7));
-        SessionTable sessions = SessionTable.ofLog(SessionLimits.DEFAULT, new LearnerRules());
-        for (int instance = 1; instance <= LAST; instance++) {
-            EntryWriter writer = new EntryWriter(64);
-            if (instance == 1) {
-                writer.open(new LogEntry.OpenSession(0, 1, 1_000));
-            } else {
-                writer.keyedValue(new SessionId(1, 0), instance - 1L, Bytes.ofUtf8("k" + instance), Bytes.ofUtf8("v"));
-            }
-            Bytes batch = writer.timestamp(System.currentTimeMillis()).take();
-            whole.append(new Delivered(instance, batch, sessions.apply(instance, batch)));
-        }
+        deliver(new EntryWriter(64).open(new LogEntry.OpenSession(0, 1, 1_000)));
+        IntStream.rangeClosed(2, LAST).forEach(this::deliverKey);
         doAnswer(call -> {
             long instance = call.getArgument(0, Long.class);
             if (instance == damaged) {
@@ -69,6 +61,17 @@ class MissingKeysTests {
             }
             return whole.unmasked(instance);
         }).when(log).unmasked(anyLong());
+    }
+
+    private void deliverKey(int key) {
+        EntryWriter writer = new EntryWriter(64);
+        writer.keyedValue(new SessionId(1, 0), key - 1L, Bytes.ofUtf8("k" + key), Bytes.ofUtf8("v"));
+        deliver(writer);
+    }
+
+    private void deliver(EntryWriter writer) {
+        Bytes batch = writer.timestamp(System.currentTimeMillis()).take();
+        whole.append(new Delivered(whole.last() + 1, batch, sessions.apply(whole.last() + 1, batch)));
     }
 
     private KeyIndex open() {
@@ -80,8 +83,8 @@ class MissingKeysTests {
                 Scheduler.SYSTEM);
     }
 
-    private static @Nullable List<Long> found(KeyIndex index, SessionLimits limits) throws InterruptedException {
-        assertThat(index.await(LAST, Duration.ofSeconds(20))).isTrue();
+    private @Nullable List<Long> found(KeyIndex index, SessionLimits limits) throws InterruptedException {
+        assertThat(index.await(whole.last(), Duration.ofSeconds(20))).isTrue();
         Map<Digest, KeyOriginal> found = index.find(
                 IntStream.rangeClosed(2, LAST).mapToObj(at -> Digest.of(Bytes.ofUtf8("k" + at))).toList(), LAST,
                 limits);
@@ -161,6 +164,15 @@ class MissingKeysTests {
         try (KeyIndex index = open()) {
             await().until(() -> found(index, TINY) != null);
             assertThat(found(index, TINY)).startsWith(2L);
+        }
+    }
+
+    @Test
+    void aKeyThatHasWaitedForItsTurnAgesTheOthersAgainAtItsDelivery() throws InterruptedException {
+        deliverKey(LAST + 2);
+        deliverKey(LAST + 1);
+        try (KeyIndex index = open()) {
+            assertThat(found(index, new SessionLimits(1, 1, 1_000, 22))).containsExactly(2L);
         }
     }
 }

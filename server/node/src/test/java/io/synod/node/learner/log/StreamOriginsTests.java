@@ -109,4 +109,18 @@ class StreamOriginsTests {
         assertThat(origins.offer(new Gap(5, 7))).isEmpty();
         assertThat(origins.offer(new Gap(6, 7))).isNotEmpty();
     }
+
+    @Test
+    void t10AGapOutlastsARestartIfTheLogStillReachesIt() {
+        StreamOrigins written = noted(small(), 1, 2);
+        written.skip(5);
+        StreamOrigins reaching = small();
+        StreamOrigins shorter = small();
+
+        reaching.load(ByteBuffer.wrap(written.toBytes()), 3);
+        shorter.load(ByteBuffer.wrap(written.toBytes()), 2);
+
+        assertThat(isLost(reaching, "new", 4)).isTrue();
+        assertThat(shorter.gap()).isNull();
+    }
 }
