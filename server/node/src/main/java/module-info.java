@@ -25,9 +25,12 @@ open module synod.node {
     exports io.synod.node.learner.checkpoint to synod.embedded;
     exports io.synod.node.learner.index to synod.embedded;
     exports io.synod.node.learner.log to synod.embedded;
+    exports io.synod.node.learner.peer to synod.embedded;
     exports io.synod.node.learner.record to synod.embedded;
+    exports io.synod.node.learner.repair to synod.embedded;
     exports io.synod.node.learner.storage to synod.embedded;
     exports io.synod.node.part to synod.embedded;
+    exports io.synod.node.policy.ownership to synod.embedded;
     exports io.synod.node.problem to synod.embedded;
     exports io.synod.node.proposer to synod.embedded;
     exports io.synod.node.reading to synod.embedded;

@@ -217,9 +217,11 @@ public final class LearnerPart implements RolePart {
         PeerHoldings holdings =
                 new PeerHoldings(this::held, role(), host.loop(), log, peers,
                         () -> host.newest().learners().stream().map(Member::id).toList());
-        return new LearnerRepairs(store(), repairer, holdings, new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
-                store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
-                scheduler()), maintenance);
+        return new LearnerRepairs(store(), repairer, holdings,
+                new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
+                        store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
+                        scheduler()),
+                maintenance);
     }
 
     private long givenUpThrough() {

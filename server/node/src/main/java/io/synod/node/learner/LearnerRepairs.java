@@ -73,7 +73,8 @@ public final class LearnerRepairs {
             var unused = walk.loop().execute(walk.learner()::takeSnapshot);
         }));
         instances = new MissingInstances(storage.copies(), walk, maintenance, holdings, peers, catchUp,
-                directory -> CopyReader.open(directory, onDisk.store().engine(), walk.log().logId(), settings.continuation()),
+                directory -> CopyReader.open(directory, onDisk.store().engine(), walk.log().logId(),
+                        settings.continuation()),
                 retention::knowsLimits, () -> walk.log().availability().isMember()
                         && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
         repairer.add(instances);

@@ -89,7 +89,8 @@ public final class RepairCalls {
     public RepairStep fill(String name) throws InterruptedException {
         try (StoreCopy copy = copyOf(name)) {
             MissingInstances.Filled filled =
-                    LearnerRepairs.onDisk(repairs.instances()).fillFrom(inPlace == null ? copy.path() : inPlace, FILL_STEP);
+                    LearnerRepairs.onDisk(repairs.instances()).fillFrom(inPlace == null ? copy.path() : inPlace,
+                            FILL_STEP);
             return new RepairStep(false, filled.offered().toString(), filled.gained().toString(), filled.hasMore());
         } catch (IOException | StoreUnusableException e) {
             throw ProblemException.conflict(ProblemType.NO_STORE, String.valueOf(e.getMessage()));

@@ -154,7 +154,7 @@ class MissingKeysTests {
 
     @Test
     void aBeginningThatTheLearnerTakesBackIsIndexed() throws InterruptedException {
-        DeliveredLog cut = new DeliveredLog(4, Long.MAX_VALUE);
+        DeliveredLog cut = Logs.inMemory(4, Long.MAX_VALUE);
         cut.nameLog(whole.logId());
         IntStream.rangeClosed(1, LAST).forEach(at -> cut.append(Objects.requireNonNull(whole.unmasked(at))));
         try (KeyIndex index = open(cut)) {

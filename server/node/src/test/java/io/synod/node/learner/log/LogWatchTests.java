@@ -109,7 +109,8 @@ class LogWatchTests {
     @Test
     void valuesThatWentUnseenWakeWhoMayHaveWantedThem() throws Exception {
         DeliveredLog small = Logs.inMemory(2, 1L << 20);
-        try (LogWatch busy = new LogWatch(small); LogWatch.Follower follower = busy.follow(Logs.interestIn(MINE, null))) {
+        try (LogWatch busy = new LogWatch(small);
+                LogWatch.Follower follower = busy.follow(Logs.interestIn(MINE, null))) {
             LogPosition next = null;
             long instance = 0;
             // The log forgets faster than it is looked at; the follower finds out, since it is sent to what is gone.
@@ -233,7 +234,8 @@ class LogWatchTests {
             consumer.accept(last.get(), 0, MINE, 1, Bytes.ofUtf8("mine"));
             return LogPosition.atStartOf(last.get() + 1);
         });
-        try (LogWatch over = new LogWatch(damaged); LogWatch.Follower follower = over.follow(Logs.interestIn(MINE, null))) {
+        try (LogWatch over = new LogWatch(damaged);
+                LogWatch.Follower follower = over.follow(Logs.interestIn(MINE, null))) {
             last.set(5);
             waiters.wake();
             assertThat(follower.await(LogPosition.atStartOf(5), LONG)).isEqualTo(LogPosition.atStartOf(5));

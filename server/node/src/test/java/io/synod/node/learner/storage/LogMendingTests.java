@@ -97,7 +97,7 @@ class LogMendingTests {
             }
             try (LogTable reading = RocksLogTable.openToRead(rig.engine, TableRig.IDENTITY)) {
                 assertThat(reading.load().last()).isEqualTo(30);
-                assertThat(reading.check(lost.first()).unreadable().ranges()).containsExactly(lost);
+                assertThat(reading.upkeep().check(lost.first()).unreadable().ranges()).containsExactly(lost);
                 reading.requireReadable(1, lost.first() - 1);
             }
             assertThat(RocksLogTable.files(rig.engine, TableRig.IDENTITY)).extracting(ListedFile::path).contains(file);
@@ -129,7 +129,7 @@ class LogMendingTests {
             TableRig.flip(file, bit / 8, (int) (bit % 8));
             try (LogTable reading = RocksLogTable.openToRead(rig.engine, TableRig.IDENTITY)) {
                 assertThat(reading.load().last()).isEqualTo(3);
-                if (!reading.check(1).unreadable().contains(3)) {
+                if (!reading.upkeep().check(1).unreadable().contains(3)) {
                     assertThat(LogRecords.read(3, reading.read(3))).isEqualTo(rig.instances(3, 3).getFirst());
                 }
             }

@@ -184,8 +184,8 @@ class LogPurgeTests {
         table.close();
         try (RocksEngine engine = openEngine()) {
             engine.db().disableFileDeletions();
-            engine.upkeep().purge().deleteBelow(engine.family(1), 2);
-            FutureTask<Long> finished = new FutureTask<>(engine.upkeep().purge()::finish);
+            engine.purge().deleteBelow(engine.family(1), 2);
+            FutureTask<Long> finished = new FutureTask<>(engine.purge()::finish);
             Thread purging = new Thread(finished);
             purging.start();
             await().until(() -> purging.getState() == Thread.State.TIMED_WAITING || finished.isDone());
@@ -295,9 +295,9 @@ class LogPurgeTests {
             Files.write(crashed.resolve("patch.forming"), filled(SECRET, LITTLE));
             try (RocksLogTable restarted = open(crashed)) {
                 if (step < duringRewrite) {
-                    restarted.rewrite(erased(10, 6));
+                    restarted.upkeep().rewrite(erased(10, 6));
                 }
-                unused = restarted.purge();
+                unused = restarted.upkeep().purge();
                 assertThat(holding(crashed, SECRET)).as("after step %d", step).isEmpty();
                 restarted.requireReadable(2, 12);
             }
@@ -323,8 +323,8 @@ class LogPurgeTests {
         Delivered erased = erased(6).getFirst();
         table.close();
         try (RocksEngine engine = openEngine()) {
-            assertThatThrownBy(() -> engine.upkeep().purge().replace(engine.family(1), new TreeSet<>(List.of(6L)), _ -> {
-                engine.upkeep().purge().stop();
+            assertThatThrownBy(() -> engine.purge().replace(engine.family(1), new TreeSet<>(List.of(6L)), _ -> {
+                engine.purge().stop();
                 return LogRecords.record(erased);
             }, new ReentrantLock(), _ -> true)).hasMessageContaining("Incomplete");
         }
