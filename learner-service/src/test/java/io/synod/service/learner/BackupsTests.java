@@ -300,7 +300,8 @@ class BackupsTests {
     @Test
     void aNameIsNoPath() throws InterruptedException {
         assertThat(backups.take("4f-A", false).files()).isNotEmpty();
-        assertThatThrownBy(() -> backups.take("a/../../store", false)).hasMessageContaining("letters, digits and hyphens");
+        assertThatThrownBy(() -> backups.take("a/../../store", false))
+                .hasMessageContaining("letters, digits and hyphens");
         assertThat(backups.file("4f-A/../..", "store/identity.properties")).isNull();
     }
 }

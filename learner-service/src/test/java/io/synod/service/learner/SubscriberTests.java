@@ -69,7 +69,8 @@ class SubscriberTests {
         when(socket.isOpen()).thenReturn(true);
         when(socket.getId()).thenReturn("one");
         return new Subscriber(connection, new Frames.Json(connection, log), log,
-                Subscription.of(Map.of("from", new String[] {"1"}), log), watch.follow(Logs.EVERY_INSTANCE), silenceNanosMax);
+                Subscription.of(Map.of("from", new String[] {"1"}), log), watch.follow(Logs.EVERY_INSTANCE),
+                silenceNanosMax);
     }
 
     private static SubscriptionEnd.@Nullable Kind end(Subscriber subscriber) throws InterruptedException {

@@ -101,7 +101,7 @@ public final class EngineFiles {
         List<byte[]> records = new ArrayList<>();
         ByteArrayOutputStream record = null;
         try (InputStream in = Files.newInputStream(log)) {
-            for (byte[] bytes; (bytes = in.readNBytes(BLOCK_BYTES)).length > 0;) {
+            for (byte[] bytes = in.readNBytes(BLOCK_BYTES); bytes.length > 0; bytes = in.readNBytes(BLOCK_BYTES)) {
                 ByteBuffer block = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
                 for (int at = 0; at + HEADER_BYTES <= bytes.length; at = endOf(block, at)) {
                     int type = isSound(block, at) && hasPlainType(block, at) ? bytes[at + TYPE_AT] : 0;

@@ -1,6 +1,5 @@
 package io.synod.node.api;
 
-import static io.synod.node.http.Call.Content.bytes;
 import static io.synod.node.http.Parameter.In.QUERY;
 import static io.synod.node.http.Parameter.flag;
 import static io.synod.node.http.Parameter.text;
