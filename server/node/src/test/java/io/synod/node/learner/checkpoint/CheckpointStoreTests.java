@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.checkpoint.Checkpoint;
+import io.synod.checkpoint.CheckpointFiles;
 import io.synod.file.StoreFiles;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.checkpoint.CheckpointRefusedException.Reason;
@@ -345,5 +346,42 @@ class CheckpointStoreTests {
             Files.write(file(), Arrays.copyOf(Files.readAllBytes(file()), length));
             assertThat(open().lostNames()).as("%s bytes", length).containsExactly(stored.name());
         }
+    }
+
+    @Test
+    void e3DamagedBytesStayUntilAnErasureAndTheirNameUntilAReplacement() throws IOException {
+        CheckpointStore store = open();
+        Checkpoint checkpoint = put(store, "books", 10, 100);
+        String name = CheckpointFiles.fileName("books", 10);
+        Path aside = directory.resolveSibling("damaged-checkpoints").resolve(name);
+        byte[] damaged = Files.readAllBytes(directory.resolve(name));
+        damaged[damaged.length - 1] ^= 1;
+        Files.write(directory.resolve(name), damaged);
+
+        store.check(checkpoint);
+        assertThat(aside).hasBinaryContent(damaged);
+
+        store.eraseBuffered();
+        assertThat(aside).isEmptyFile();
+        assertThat(open().lostNames()).containsExactly("books");
+
+        put(store, "books", 10, 100);
+        assertThat(open().lostNames()).isEmpty();
+    }
+
+    @Test
+    void o6ADeletionReachesNoOtherCheckpointAndKeepsALateCopyOutAfterARestart() throws IOException {
+        CheckpointStore store = open();
+        Checkpoint earlier = put(store, "books", 5, 100);
+        Checkpoint other = put(store, "rooms", 10, 100);
+        Checkpoint deleted = put(store, "books", 10, 100);
+
+        store.delete("books", 10);
+
+        assertThat(store.all()).containsExactlyInAnyOrder(earlier, other);
+        assertThatThrownBy(() -> open().putCopy("books", state(10), deleted.timeMillis(),
+                new ByteArrayInputStream(new byte[1]))).hasMessageContaining("deleted");
+        Checkpoint again = put(store, "books", 10, 100);
+        assertThat(open().all()).containsExactlyInAnyOrder(earlier, other, again);
     }
 }

@@ -102,4 +102,18 @@ class LogChangesTests {
             assertThat(rig.loaded.erasures()).isEqualTo(Map.of(3L, batch));
         }
     }
+
+    @Test
+    void aRewriteReachesASnapshotOfAPeerButNotTheInstancesThatItHasReplaced() throws Exception {
+        try (TableRig rig = filled()) {
+            rig.skipTo(6);
+            LearnerSnapshot erased = new LearnerSnapshot(6, StoreRig.LOG, Bytes.ofUtf8("erased"));
+
+            rig.table.rewrite(erased);
+            rig.table.rewrite(rig.instances(5, 5));
+
+            assertThat(rig.table.readSnapshot(6)).isEqualTo(LogRecords.record(erased));
+            assertThat(rig.table.read(5)).isEmpty();
+        }
+    }
 }
