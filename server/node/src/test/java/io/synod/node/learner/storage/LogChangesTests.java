@@ -109,8 +109,8 @@ class LogChangesTests {
             rig.skipTo(6);
             LearnerSnapshot erased = new LearnerSnapshot(6, StoreRig.LOG, Bytes.ofUtf8("erased"));
 
-            rig.table.rewrite(erased);
-            rig.table.rewrite(rig.instances(5, 5));
+            rig.table.upkeep().rewrite(erased);
+            rig.table.upkeep().rewrite(rig.instances(5, 5));
 
             assertThat(rig.table.readSnapshot(6)).isEqualTo(LogRecords.record(erased));
             assertThat(rig.table.read(5)).isEmpty();
