@@ -41,7 +41,9 @@ public final class HistoryHealth {
                 holdings.put(learner.name(), holding);
             }
         }
-        census = new Census(List.copyOf(holdings.values()), silent.size(), older.size());
+        census = new Census(List.copyOf(holdings.values()), silent.size(), older.size(),
+                learners.stream().map(learner -> InstanceRanges.parse(learner.view().text("/history/returning")))
+                        .reduce(InstanceRanges.NONE, InstanceRanges::union));
     }
 
     private static @Nullable Holding holdingIn(ServiceView view) {
@@ -109,7 +111,7 @@ public final class HistoryHealth {
     }
 
     private Census amongCounted() {
-        return new Census(census.holdings(), 0, 0);
+        return new Census(census.holdings(), 0, 0, census.returning());
     }
 
     /**

@@ -18,9 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param holdings what the members that have answered hold, one for each
  * @param silent how many members do not answer, and are taken to have a disk. Their copies are missing
  * @param unknown how many further members may hold anything, such as those of version 0.5.0. They count neither way
+ * @param returning what members are reading back into stores that they rebuild. It is not lost, but is no copy yet
  */
 @Deterministic
-public record Census(List<Holding> holdings, int silent, int unknown) {
+public record Census(List<Holding> holdings, int silent, int unknown, InstanceRanges returning) {
+
+    public Census(List<Holding> holdings, int silent, int unknown) {
+        this(holdings, silent, unknown, InstanceRanges.NONE);
+    }
 
     /**
      * How well a range is protected.
@@ -37,7 +42,7 @@ public record Census(List<Holding> holdings, int silent, int unknown) {
 
     /** Returns the instances that some member can give. */
     public InstanceRanges readable() {
-        return union(Holding::readable);
+        return union(Holding::readable).union(returning);
     }
 
     /** Returns the instances that some member holds soundly on a disk. */

@@ -107,4 +107,16 @@ class HistoryHealthTests {
         assertThat(complaint(with(resigned, from(1)), Verdict.Level.WARN)).contains("healed at learner-0");
         assertThat(complaint(with(resigned, without("4-8")), Verdict.Level.WARN)).contains("copies of instance 8.");
     }
+
+    @Test
+    void whatALearnerReadsBackFromItsDamagedStoreIsNotLost() {
+        Map<String, String> view = new HashMap<>();
+        HoldingLines.of(Holding.onDisk(1, 100, InstanceRanges.of(1, 90), Retention.ALL))
+                .forEach(line -> view.put("/history/holding/" + view.size(), line));
+        services.add(service(NodeType.LEARNER, 0, view));
+        view.put("/history/returning", "1-90");
+        assertThat(complaint(with(), Verdict.Level.WARN)).contains("Too few copies", "needs no command");
+        view.put("/history/returning", "5-90");
+        assertThat(complaint(with(), Verdict.Level.BAD)).contains("No member has instances 1 to 4.");
+    }
 }

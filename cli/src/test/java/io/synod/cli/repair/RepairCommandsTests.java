@@ -191,7 +191,7 @@ class RepairCommandsTests {
 
     private static HistoryStatus after(long passes, String holes) {
         return new HistoryStatus(List.of(), holes, 0, 0,
-                new HistoryStatus.ScrubStatus(passes, null, null, passes * 1_000_000, "", passes));
+                new HistoryStatus.ScrubStatus(passes, null, null, passes * 1_000_000, "", passes), "");
     }
 
     @Test

@@ -6,6 +6,8 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.node.learner.LearnerPart;
+import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.FileSearch;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.reading.ErasureReports;
@@ -109,6 +111,23 @@ class ErasuresAndOldCopiesTests {
             until(() -> new StreamErasures(cluster.learner(0)).latest().complete());
             assertThat(remnant).doesNotExist();
             stopWithOnlyTheKeptEvent(cluster);
+        }
+    }
+
+    @Test
+    void k8WhatARebuildHasYetToReadIsNotLostAndNoBackupLeavesItOut() throws Exception {
+        try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
+            // The gap in the list holds the rebuild up for as long as the test looks at it.
+            var _ = copyFromBeforeAForgottenErasure(cluster);
+            Files.delete(cluster.data(0).resolve("store/engine/CURRENT"));
+            cluster.start(0);
+            LearnerPart learner = cluster.learner(0);
+            long last = cluster.holding(0).holes().last();
+
+            assertThatThrownBy(() -> learner.log().get(last)).isInstanceOfSatisfying(RecordDamagedException.class,
+                    damage -> assertThat(damage.isLost()).isFalse());
+            assertThat(learner.repairs().status().returning()).endsWith("-" + last);
+            assertThatThrownBy(() -> learner.backups().take("copy", true)).hasMessageContaining("still rebuilding");
         }
     }
 

@@ -288,8 +288,7 @@ public final class FilePurge {
 
     /** RocksDB numbers its files, and never deletes a file that someone else has put beside them. */
     private List<Path> ownFiles(String suffix) throws IOException {
-        return EngineFiles.files(directory, suffix).stream()
-                .filter(file -> file.getFileName().toString().matches("\\d+\\.\\w+")).toList();
+        return EngineFiles.files(directory, suffix).stream().filter(file -> EngineFiles.numberOf(file) > 0).toList();
     }
 
     private void awaitDeletion() throws RocksDBException, IOException, InterruptedException {

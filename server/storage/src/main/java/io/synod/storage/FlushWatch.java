@@ -24,9 +24,6 @@ final class FlushWatch implements AutoCloseable {
 
     FlushWatch(RocksEngine engine) {
         this.engine = engine;
-    }
-
-    void start() {
         looks.start(this::look, INTERVAL, INTERVAL);
     }
 

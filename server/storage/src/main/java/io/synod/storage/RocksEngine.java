@@ -228,7 +228,6 @@ public final class RocksEngine implements AutoCloseable {
                 engine.requireSortedFiles();
             } else if (checks == Checks.LENIENT && purpose == Purpose.USE) {
                 engine.flushWatch = new FlushWatch(engine);
-                engine.flushWatch.start();
             }
             return engine;
         } catch (RocksDBException e) {

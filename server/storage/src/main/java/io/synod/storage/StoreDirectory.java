@@ -181,8 +181,8 @@ public final class StoreDirectory implements AutoCloseable {
             throw e;
         } catch (IOException e) {
             throw new StoreUnusableException("the store in " + path + " cannot be used: " + e.getMessage()
-                    + "; unless a later version wrote that file, the store is damaged", wayBack(fresh),
-                    !StoreIdentity.isOfLaterFormat(store.resolve(IDENTITY)), e);
+                    + "; unless a later version wrote that file, the store is damaged" + wayBack(fresh),
+                    StoreIdentity.isOfLaterFormat(store.resolve(IDENTITY)) ? null : e.getMessage(), e);
         }
     }
 
@@ -218,10 +218,10 @@ public final class StoreDirectory implements AutoCloseable {
             throw damaged(StoreFiles.read(file("damaged")).strip(), null);
         }
         if (!Files.notExists(file("failed"))) {
-            throw new StoreUnusableException("the store in " + path + " must not be used any more: "
+            String damage = "the store in " + path + " must not be used any more: "
                     + StoreFiles.read(file("failed")).strip()
-                    + " (its files may look complete although their data never reached the disk)",
-                    wayBack(identity), true, null);
+                    + " (its files may look complete although their data never reached the disk)";
+            throw new StoreUnusableException(damage + wayBack(identity), damage, null);
         }
     }
 
@@ -240,8 +240,8 @@ public final class StoreDirectory implements AutoCloseable {
                     + "; raise the limit of open files, and start again", cause);
         }
         return new StoreUnusableException("the store in " + path + " is damaged, and what is left of it is not used: "
-                + what + " (if a file is only missing, put it back and start again)", wayBack(identity),
-                !ReadFailures.isOfTheHost(cause), cause);
+                + what + " (if a file is only missing, put it back and start again)" + wayBack(identity),
+                ReadFailures.isOfTheHost(cause) ? null : "the store in " + path + " is damaged: " + what, cause);
     }
 
     /** Returns the advice for an operator whose store is damaged, to be appended to the description of the damage. */

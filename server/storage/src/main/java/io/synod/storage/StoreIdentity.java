@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Identifies the owner of a store. A store's identity never changes.
@@ -117,12 +118,8 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
     }
 
     private static RoleType role(Properties properties) throws IOException {
-        for (RoleType role : RoleType.values()) {
-            if (properties.containsKey(name(role))) {
-                return role;
-            }
-        }
-        throw new IOException("it does not say whose store it is");
+        return Stream.of(RoleType.values()).filter(role -> properties.containsKey(name(role))).findFirst()
+                .orElseThrow(() -> new IOException("it does not say whose store it is"));
     }
 
     private static long number(Properties properties, String key) throws IOException {

@@ -10,13 +10,13 @@ public final class StoreUnusableException extends RuntimeException {
 
     private final @Nullable String damage;
 
-    StoreUnusableException(String problem, String remedy, boolean isDamage, @Nullable Throwable cause) {
-        super(problem + remedy, cause);
-        this.damage = isDamage ? problem : null;
+    StoreUnusableException(String message, @Nullable String damage, @Nullable Throwable cause) {
+        super(message, cause);
+        this.damage = damage;
     }
 
     public StoreUnusableException(String message, @Nullable Throwable cause) {
-        this(message, "", false, cause);
+        this(message, null, cause);
     }
 
     public StoreUnusableException(String message) {

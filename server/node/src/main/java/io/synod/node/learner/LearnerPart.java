@@ -178,8 +178,7 @@ public final class LearnerPart implements RolePart {
         if (onDisk != null) {
             repairer.add(
                     new MissingLimits(onDisk, log, peers, host::hasRetentionInLog, () -> host.isAdded(configuration)));
-            inspection = repairs.heal(learner.storage(), onDisk, Objects.requireNonNull(checkpoints), peers, catchUp,
-                    fetcher);
+            inspection = repairs.heal(onDisk, Objects.requireNonNull(checkpoints), peers, catchUp, fetcher);
         }
         repairer.add(new MissingFailures(log, peers, failures::takeDemand, failures::keep));
         this.backups = new Backups(new Backups.Owner(configuration.cluster(), configuration.id()),
@@ -214,10 +213,9 @@ public final class LearnerPart implements RolePart {
         role().giveUpHoles(givenUpThrough());
         repairer.add(new MissingOrigins(log, index, peers, origins::save));
         repairer.add(new MissingErasures(erasureRecord, log, store(), copies(), peers));
-        PeerHoldings holdings =
-                new PeerHoldings(this::held, role(), host.loop(), log, peers,
-                        () -> host.newest().learners().stream().map(Member::id).toList());
-        return new LearnerRepairs(store(), repairer, holdings,
+        PeerHoldings holdings = new PeerHoldings(this::held, role(), host.loop(), log, peers, copies(),
+                () -> host.newest().learners().stream().map(Member::id).toList());
+        return new LearnerRepairs(learner.storage(), repairer, holdings,
                 new ErasureWalk(role(), host.loop(), log, index, erasureRecord,
                         store() instanceof DurableLearnerStore durable ? durable.healing() : null, holdings::census,
                         scheduler()),

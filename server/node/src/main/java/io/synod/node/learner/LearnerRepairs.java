@@ -19,7 +19,6 @@ import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.storage.CopyReader;
 import io.synod.node.learner.storage.KeptRetention;
-import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.node.policy.repair.Scrub;
 import io.synod.node.problem.ProblemException;
@@ -41,7 +40,7 @@ public final class LearnerRepairs {
     /** The beginning of the log is taken only while so much more is free than new instances need. */
     private static final long SPARE_BYTES = 64 << 20;
 
-    private final LearnerStore store;
+    private final LearnerStorage storage;
     private final Repairer repairer;
     private final PeerHoldings holdings;
     private final Maintenance maintenance;
@@ -53,9 +52,9 @@ public final class LearnerRepairs {
     /** The instances that have been holes since the start, or since an operator has last asked for a scrub. */
     private final AtomicReference<InstanceRanges> found = new AtomicReference<>(InstanceRanges.NONE);
 
-    LearnerRepairs(LearnerStore store, Repairer repairer, PeerHoldings holdings, ErasureWalk walk,
+    LearnerRepairs(LearnerStorage storage, Repairer repairer, PeerHoldings holdings, ErasureWalk walk,
             Maintenance maintenance) {
-        this.store = store;
+        this.storage = storage;
         this.repairer = repairer;
         this.holdings = holdings;
         this.walk = walk;
@@ -64,7 +63,7 @@ public final class LearnerRepairs {
     }
 
     /** Adds what only a learner with a disk needs, and returns its inspection. It is called before the start. */
-    StoreInspection heal(LearnerStorage storage, KeptRetention retention, CheckpointStore checkpoints, PeerCalls peers,
+    StoreInspection heal(KeptRetention retention, CheckpointStore checkpoints, PeerCalls peers,
             CatchUpClient catchUp, @Nullable MissingCheckpoints fetcher) throws IOException {
         KeptRetention.Storage onDisk = Objects.requireNonNull(storage.retention());
         LearnerServiceSettings settings = storage.configuration();
@@ -76,7 +75,7 @@ public final class LearnerRepairs {
                 directory -> CopyReader.open(directory, onDisk.store().engine(), walk.log().logId(),
                         settings.continuation()),
                 retention::knowsLimits, () -> walk.log().availability().isMember()
-                        && store.freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
+                        && storage.store().freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
         repairer.add(instances);
         scrubber = new Scrubber(storage.platform().machines().scrubPace(), settings.directory(),
                 onDisk, checkpoints, walk.record(), maintenance, repairer, walk.scheduler());
@@ -122,7 +121,7 @@ public final class LearnerRepairs {
         Holding own = holdings.own();
         return new HistoryStatus(HoldingLines.of(own), own.holes().toString(),
                 instances == null ? 0 : instances.healedInstances(), instances == null ? 0 : instances.fetchedBytes(),
-                scrub);
+                scrub, own.holes().intersection(storage.copies().salvaged()).toString());
     }
 
     private HistoryStatus.ScrubStatus statusOf(Scrubber scrubber) {
@@ -140,8 +139,9 @@ public final class LearnerRepairs {
     /** Begins a pass of the scrub. */
     public ScrubBegun scrub() {
         Scrubber running = onDisk(scrubber);
-        if (store.failure() != null) {
-            throw ProblemException.conflict(ProblemType.STOPPED, "this learner's store failed: " + store.failure());
+        if (storage.store().failure() != null) {
+            throw ProblemException.conflict(ProblemType.STOPPED,
+                    "this learner's store failed: " + storage.store().failure());
         }
         found.updateAndGet(before -> holdings.own().holes());
         // An operator may have put a file back.

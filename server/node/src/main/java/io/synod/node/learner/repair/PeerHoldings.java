@@ -6,7 +6,9 @@ import io.synod.node.learner.peer.HeldLog;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerSource;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.message.PrefixHash;
 import io.synod.retention.Census;
 import io.synod.retention.Holding;
@@ -42,12 +44,14 @@ public final class PeerHoldings implements Need {
     private final Loop loop;
     private final DeliveredLog log;
     private final PeerCalls calls;
+    private final StoreCopies copies;
     private final Supplier<List<Integer>> members;
     private final Map<String, Heard> heard = new ConcurrentSkipListMap<>();
 
     /** @param members supplies the ids of the newest membership's learners */
     public PeerHoldings(Supplier<HeldLog> own, Learner learner, Loop loop, DeliveredLog log, PeerCalls calls,
-            Supplier<List<Integer>> members) {
+            StoreCopies copies, Supplier<List<Integer>> members) {
+        this.copies = copies;
         this.learner = learner;
         this.loop = loop;
         this.own = own;
@@ -127,7 +131,7 @@ public final class PeerHoldings implements Need {
             }
         }
         int self = own.get().learner();
-        return among(members.get().stream().filter(id -> id != self).toList(), holdings, silent);
+        return among(members.get().stream().filter(id -> id != self).toList(), holdings, silent, InstanceRanges.NONE);
     }
 
     /** Returns the copies among the members. What it says of other learners may be a few seconds old. */
@@ -145,12 +149,14 @@ public final class PeerHoldings implements Need {
         }
         HeldLog held = own.get();
         holdings.put(held.learner(), held.holding());
-        return among(members.get(), holdings, silent);
+        return among(members.get(), holdings, silent, held.holding().holes().intersection(copies.salvaged()));
     }
 
-    private static Census among(List<Integer> ids, Map<Integer, Holding> holdings, int silent) {
+    private static Census among(List<Integer> ids, Map<Integer, Holding> holdings, int silent,
+            InstanceRanges returning) {
         holdings.keySet().retainAll(ids);
         int others = ids.size() - holdings.size();
-        return new Census(List.copyOf(holdings.values()), Math.min(silent, others), Math.max(0, others - silent));
+        return new Census(List.copyOf(holdings.values()), Math.min(silent, others), Math.max(0, others - silent),
+                returning);
     }
 }

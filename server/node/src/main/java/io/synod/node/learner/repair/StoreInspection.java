@@ -1,5 +1,6 @@
 package io.synod.node.learner.repair;
 
+import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
@@ -7,6 +8,7 @@ import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.StoreHealing;
+import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.retention.Census;
 import io.synod.retention.Holding;
@@ -69,6 +71,9 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
             var unused = fetcher.refresh(checkpoints.lostNames());
         }
         repairer.await(() -> !isHealing(), HEALING_MAX);
+        if (!holdings.census().returning().isEmpty()) {
+            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this learner is still rebuilding its store");
+        }
         InstanceRanges holes =
                 store.damage() == null ? InstanceRanges.NONE : maintenance.call(store.healing()::mendHoles);
         if (!holes.isEmpty() && store.snapshots().stream().allMatch(snapshot -> snapshot < holes.last())) {

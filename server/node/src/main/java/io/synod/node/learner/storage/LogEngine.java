@@ -1,11 +1,16 @@
 package io.synod.node.learner.storage;
 
 import io.synod.storage.ListedFile;
+import io.synod.storage.MendableEngine;
+import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
+import org.rocksdb.RocksDBException;
 
 /** Makes and opens the {@link LogTable} of a learner's store. Tests and the simulation have engines of their own. */
 public interface LogEngine {
@@ -30,12 +35,21 @@ public interface LogEngine {
 
         @Override
         public List<ListedFile> files(Path directory, StoreIdentity identity) throws IOException {
-            return RocksLogTable.files(directory, identity);
+            try (MendableEngine engine = MendableEngine.openToRead(directory, identity, RocksLogTable.LOG_FAMILY)) {
+                return engine.use("cannot list its files", open -> ListedFile.of(open, RocksLogTable.LOG)).stream()
+                        .sorted(Comparator.comparingLong(ListedFile::first)).toList();
+            }
         }
 
         @Override
         public void requireWhole(Path directory, StoreIdentity identity) throws IOException {
-            RocksLogTable.requireWhole(directory, identity);
+            try (RocksEngine strict = RocksEngine.openToRead(directory, identity, RocksLogTable.LOG_FAMILY,
+                    RocksLogTable.SNAPSHOTS_FAMILY);
+                    RocksLogContents contents = new RocksLogContents(strict)) {
+                contents.readSnapshots(new TreeMap<>());
+            } catch (RocksDBException e) {
+                throw RocksEngine.failed("cannot be read", e);
+            }
         }
     };
 

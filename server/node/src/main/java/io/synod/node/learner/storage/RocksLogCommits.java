@@ -127,29 +127,22 @@ final class RocksLogCommits implements AutoCloseable {
     private long bytesForAFile(List<LogChange> changes) {
         long bytes = 0;
         for (LogChange change : changes) {
-            switch (change) {
-                case LogChange.Appended appended -> {
-                    if (!appended.logId().equals(logId)) {
-                        return 0;
-                    }
-                    bytes += appended.length();
-                }
-                case LogChange.Replaced unused -> {
-                    return 0;
-                }
-                case LogChange.Truncated unused -> {
-                    return 0;
-                }
-                case LogChange.ErasureBegun unused -> {
-                    return 0;
-                }
-                case LogChange.ErasuresDropped unused -> {}
-                case LogChange.Awaited unused -> {}
-                case LogChange.SnapshotTaken unused -> {}
-                case LogChange.SnapshotDropped unused -> {}
-                case LogChange.Cut unused -> {}
-                case LogChange.Prepended unused -> {}
+            boolean mayFollow = switch (change) {
+                case LogChange.Appended appended -> appended.logId().equals(logId);
+                case LogChange.Replaced unused -> false;
+                case LogChange.Truncated unused -> false;
+                case LogChange.ErasureBegun unused -> false;
+                case LogChange.ErasuresDropped unused -> true;
+                case LogChange.Awaited unused -> true;
+                case LogChange.SnapshotTaken unused -> true;
+                case LogChange.SnapshotDropped unused -> true;
+                case LogChange.Cut unused -> true;
+                case LogChange.Prepended unused -> true;
+            };
+            if (!mayFollow) {
+                return 0;
             }
+            bytes += change instanceof LogChange.Appended appended ? appended.length() : 0;
         }
         return bytes;
     }

@@ -4,7 +4,6 @@ import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.protocol.InstanceRanges;
 import io.synod.storage.FileCheck;
-import io.synod.storage.ListedFile;
 import io.synod.storage.MendableEngine;
 import io.synod.storage.RecordReader;
 import io.synod.storage.RocksEngine;
@@ -12,13 +11,10 @@ import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.rocksdb.ReadOptions;
-import org.rocksdb.RocksDBException;
 
 /**
  * Keeps a learner's log in RocksDB. One column family has a record for each instance, one has the snapshots, and one
@@ -77,24 +73,6 @@ final class RocksLogTable implements LogTable {
     static RocksLogTable openToRead(Path directory, StoreIdentity identity) throws IOException {
         return new RocksLogTable(MendableEngine.openToRead(directory, identity, LOG_FAMILY, SNAPSHOTS_FAMILY),
                 new DroppedFiles(directory));
-    }
-
-    /** Implements {@link LogEngine#files}. */
-    static List<ListedFile> files(Path directory, StoreIdentity identity) throws IOException {
-        try (MendableEngine engine = MendableEngine.openToRead(directory, identity, LOG_FAMILY)) {
-            return engine.use("cannot list its files", open -> ListedFile.of(open, LOG)).stream()
-                    .sorted(Comparator.comparingLong(ListedFile::first)).toList();
-        }
-    }
-
-    /** Implements {@link LogEngine#requireWhole}. */
-    static void requireWhole(Path directory, StoreIdentity identity) throws IOException {
-        try (RocksEngine strict = RocksEngine.openToRead(directory, identity, LOG_FAMILY, SNAPSHOTS_FAMILY);
-                RocksLogContents contents = new RocksLogContents(strict)) {
-            contents.readSnapshots(new TreeMap<>());
-        } catch (RocksDBException e) {
-            throw RocksEngine.failed("cannot be read", e);
-        }
     }
 
     @Override

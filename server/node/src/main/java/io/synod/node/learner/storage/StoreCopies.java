@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.node.learner.storage.StoreCopy.Kind;
+import io.synod.protocol.InstanceRanges;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.EngineFiles;
@@ -126,6 +127,12 @@ public final class StoreCopies implements AutoCloseable {
     /** Returns the open remnants, without waiting for the disk. */
     public List<CopyReader> remnants() {
         return List.copyOf(remnants.values());
+    }
+
+    /** Returns the instances in those remnants from which the store is being rebuilt. */
+    public InstanceRanges salvaged() {
+        return remnants.values().stream().filter(CopyReader::isSalvaged).map(remnant -> remnant.holding().sound())
+                .reduce(InstanceRanges.NONE, InstanceRanges::union);
     }
 
     /** Ends a remnant from which the store needs nothing more. */

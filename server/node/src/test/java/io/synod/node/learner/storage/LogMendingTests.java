@@ -100,7 +100,8 @@ class LogMendingTests {
                 assertThat(reading.upkeep().check(lost.first()).unreadable().ranges()).containsExactly(lost);
                 reading.requireReadable(1, lost.first() - 1);
             }
-            assertThat(RocksLogTable.files(rig.engine, TableRig.IDENTITY)).extracting(ListedFile::path).contains(file);
+            assertThat(LogEngine.ROCKS.files(rig.engine, TableRig.IDENTITY)).extracting(ListedFile::path)
+                    .contains(file);
             rig.restart();
             assertThat(rig.scrub(1).ranges()).containsExactly(lost);
 
@@ -115,7 +116,7 @@ class LogMendingTests {
             rig.requireRecords(1, 30);
         }
         rig.close();
-        RocksLogTable.requireWhole(rig.engine, TableRig.IDENTITY);
+        LogEngine.ROCKS.requireWhole(rig.engine, TableRig.IDENTITY);
     }
 
     @Test
@@ -231,7 +232,7 @@ class LogMendingTests {
         rig.skipTo(far);
         rig.table.settle();
         rig.close();
-        Files.delete(RocksLogTable.files(rig.engine, TableRig.IDENTITY).getFirst().path());
+        Files.delete(LogEngine.ROCKS.files(rig.engine, TableRig.IDENTITY).getFirst().path());
         rig.restart();
         assertThat(rig.last).isEqualTo(far);
 
