@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -154,33 +155,36 @@ public final class StoreCopies implements AutoCloseable {
     }
 
     /** Returns the copy of a name, which need not exist, and waits while another thread has it. */
-    public synchronized StoreCopy acquire(Kind kind, String name) throws InterruptedException {
+    public StoreCopy acquire(Kind kind, String name) throws InterruptedException {
         Path path = kind.in(data, name);
         while (true) {
-            StoreCopy copy = entries.computeIfAbsent(path, any -> new StoreCopy(this, kind, path));
-            if (!copy.isAcquired) {
-                copy.isAcquired = true;
-                return copy;
+            CompletableFuture<Boolean> released;
+            synchronized (this) {
+                StoreCopy copy = entries.computeIfAbsent(path, any -> new StoreCopy(this, kind, path));
+                released = copy.released;
+                if (released.isDone()) {
+                    copy.released = new CompletableFuture<>();
+                    return copy;
+                }
             }
-            wait();
+            var unused = scheduler.awaitDone(released, Long.MAX_VALUE);
         }
     }
 
     synchronized void release(StoreCopy copy) {
         entries.remove(copy.path());
-        copy.isAcquired = false;
         copy.usedNanos = scheduler.nanoTime();
         if (copy.exists) {
             entries.put(copy.path(), copy);
             wakeExpiry();
         }
-        notifyAll();
+        copy.released.complete(true);
     }
 
     synchronized void begin(StoreCopy copy, LongSupplier erasedThrough) throws IOException {
         delete(copy);
         List<StoreCopy> idle =
-                entries.values().stream().filter(other -> other.kind == copy.kind && !other.isAcquired).toList();
+                entries.values().stream().filter(other -> other.kind == copy.kind && other.released.isDone()).toList();
         if (idle.size() >= BACKUPS_MAX) {
             delete(idle.getFirst());
         }
@@ -195,7 +199,7 @@ public final class StoreCopies implements AutoCloseable {
         }
         copy.exists = false;
         copy.erasedThrough = Long.MAX_VALUE;
-        if (!copy.isAcquired) {
+        if (copy.released.isDone()) {
             entries.remove(copy.path());
         }
     }
@@ -234,7 +238,7 @@ public final class StoreCopies implements AutoCloseable {
         for (StoreCopy copy : List.copyOf(entries.values())) {
             long idleNanosMax = copy.erasedThrough < awaitedErasure ? copy.kind.idleNanosMaxDuringErasure
                     : copy.kind.idleNanosMax;
-            if (copy.isAcquired || idleNanosMax == Long.MAX_VALUE) {
+            if (!copy.released.isDone() || idleNanosMax == Long.MAX_VALUE) {
                 continue;
             }
             long leftNanos = copy.usedNanos + idleNanosMax - scheduler.nanoTime();

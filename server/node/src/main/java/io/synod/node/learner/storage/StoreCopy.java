@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -52,7 +53,7 @@ public final class StoreCopy implements AutoCloseable {
 
     final Kind kind;
     // The registry's monitor guards the changes of the following four fields.
-    boolean isAcquired;
+    CompletableFuture<Boolean> released = CompletableFuture.completedFuture(true);
     boolean exists;
     long usedNanos;
     long erasedThrough = Long.MAX_VALUE;

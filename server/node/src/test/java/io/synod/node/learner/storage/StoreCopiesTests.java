@@ -1,6 +1,7 @@
 package io.synod.node.learner.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
@@ -11,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +137,17 @@ class StoreCopiesTests {
         }
         pass(1);
         assertThat(read).exists();
+    }
+
+    @Test
+    void aSecondUserOfACopyWaitsForTheFirst() throws Exception {
+        FutureTask<Boolean> second = new FutureTask<>(() -> use("shared"));
+        try (StoreCopy first = copies.acquire(Kind.BACKUP, "shared")) {
+            Thread.ofPlatform().start(second);
+            assertThatThrownBy(() -> second.get(100, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+            first.begin(() -> 0);
+        }
+        assertThat(second.get()).isTrue();
     }
 
     @Test
