@@ -12,6 +12,7 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.PositionGoneException;
+import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.learner.storage.FileSearch;
@@ -47,6 +48,11 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
+import org.rocksdb.SstFileReaderIterator;
 
 /**
  * A cluster that starts again and again from the files that a kill has left. Its log has events before and after a
@@ -54,7 +60,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The victim must start, serve nothing wrong, and have the erased value in no file. It must serve everything again,
  * unless the damaged file had the only copy. In that case it must serve the events of all other files, and must not
- * delete those that the damage has left in that file.
+ * delete those that the damage has left in that file. If the only copy of an instance after the newest snapshot is
+ * gone, no learner can compute the state after it, so later events must only stay in the victim's files.
  */
 final class SweptCluster implements AutoCloseable {
 
@@ -74,6 +81,7 @@ final class SweptCluster implements AutoCloseable {
     /** The instance of the one event of each stream. */
     private final Map<String, Long> events = new LinkedHashMap<>();
     private final Map<Long, List<Bytes>> log = new TreeMap<>();
+    private long snapshot;
     private @Nullable KeyFindings firstKey;
     private @Nullable AcceptorView acceptor;
 
@@ -115,6 +123,7 @@ final class SweptCluster implements AutoCloseable {
         firstKey = findFirstKey();
         until(() -> learners.stream().allMatch(name -> nodes.node(name).learner().store().stored() >= last));
         acceptor = learners.size() > 1 ? nodes.acceptor(victim) : null;
+        snapshot = learner().store().snapshots().getLast();
         BitFlips.copy(live, image);
         return filesByKind();
     }
@@ -227,15 +236,17 @@ final class SweptCluster implements AutoCloseable {
         List<String> atRisk = isAlone ? eventsIn(whole) : List.of();
         // Flushes come at any time, so an SST file may have only keyed values or the erasure.
         boolean mayLose = !atRisk.isEmpty() || isAlone && isSstFile(whole) && contentOf(whole).equals("other");
-        Collection<Long> due = !mayLose ? log.keySet()
-                : events.keySet().stream().filter(stream -> !atRisk.contains(stream)).map(this::instanceOf).toList();
+        long replayable = mayLose && isSstFile(whole) && lastKeyOf(whole) > snapshot ? snapshot : Long.MAX_VALUE;
+        Collection<Long> due = !mayLose ? log.keySet() : events.keySet().stream()
+                .filter(stream -> !atRisk.contains(stream)).map(this::instanceOf).filter(at -> at <= replayable)
+                .toList();
         List<String> left = eventsIn(damaged);
         members.forEach(nodes::start);
         requireServed(due);
         scrub(learner());
         requireServed(due);
         eventually("the checkpoint", () -> servesCheckpoint() || isAlone && damaged.toString().endsWith(".checkpoint"));
-        List<String> unserved = atRisk.stream().filter(stream -> !serves(instanceOf(stream))).toList();
+        List<String> unserved = events.keySet().stream().filter(stream -> !serves(instanceOf(stream))).toList();
         String outcome = unserved.isEmpty() ? "serves all events" : "serves all events but " + unserved;
         if (!mayLose) {
             requireIndexes();
@@ -250,11 +261,24 @@ final class SweptCluster implements AutoCloseable {
         nodes.stopAll();
         assertThat(FileSearch.holding(live, markerOf(ERASED))).as("the files with the erased value").isEmpty();
         for (String stream : events.keySet()) {
-            if (!unserved.contains(stream) || left.contains(stream)) {
-                assertThat(FileSearch.holding(live, markerOf(stream))).as("the files with " + stream).isNotEmpty();
+            if (!atRisk.contains(stream) || !unserved.contains(stream) || left.contains(stream)) {
+                assertThat(FileSearch.holding(live.resolve(victim), markerOf(stream))).as("the files with " + stream)
+                        .isNotEmpty();
             }
         }
         return outcome;
+    }
+
+    private static long lastKeyOf(Path file) throws RocksDBException {
+        try (Options options = new Options();
+                ReadOptions reading = new ReadOptions();
+                SstFileReader reader = new SstFileReader(options)) {
+            reader.open(file.toString());
+            try (SstFileReaderIterator records = reader.newIterator(reading)) {
+                records.seekToLast();
+                return LogRecords.number(records.key());
+            }
+        }
     }
 
     private long instanceOf(String stream) {
