@@ -79,7 +79,7 @@ final class WatchedScrub {
         InstanceRanges healed = found.minus(holes);
         return String.format(Locale.ROOT, "%s has read %,.1f MB", node,
                 Math.max(0, now.readBytes() - before.readBytes()) / 1e6)
-                + (found.isEmpty() && files <= 0 ? "; no damaged instances" : "")
+                + (found.isEmpty() && files <= 0 ? "; no damage" : "")
                 + (healed.isEmpty() ? "" : "; damaged and healed: " + healed.inWords())
                 + (holes.isEmpty() ? "" : "; damaged and not healed: " + holes.inWords())
                 + (files <= 0 ? "" : "; damaged snapshots or checkpoints, which its log output names: " + files);
