@@ -109,9 +109,11 @@ final class SweptCluster implements AutoCloseable {
             writeSideFiles(nodes.node(name));
         }
         // A stop moves all that into SST files, and the later events stay in the write-ahead logs.
-        nodes.stopAll();
-        members.forEach(nodes::start);
-        nodes.start(CLIENT);
+        restart();
+        // This value gets an SST file of its own, which lies after the snapshot.
+        nodes.submit(1);
+        var _ = learner().calls().readIndexes().await(WAIT_MAX.toMillis());
+        restart();
         write("trimmed-1", "trimmed-2");
         trim();
         write("new-1", "new-2");
@@ -126,6 +128,12 @@ final class SweptCluster implements AutoCloseable {
         snapshot = learner().store().snapshots().getLast();
         BitFlips.copy(live, image);
         return filesByKind();
+    }
+
+    private void restart() {
+        nodes.stopAll();
+        members.forEach(nodes::start);
+        nodes.start(CLIENT);
     }
 
     private LearnerPart learner() {
