@@ -8,6 +8,8 @@ import io.synod.checkpoint.CheckpointFiles;
 import io.synod.file.StoreFiles;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.checkpoint.CheckpointRefusedException.Reason;
+import io.synod.node.policy.retention.ObjectBase;
+import io.synod.node.policy.retention.ObjectTails;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
@@ -19,11 +21,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.assertj.core.api.Condition;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -383,5 +388,115 @@ class CheckpointStoreTests {
                 new ByteArrayInputStream(new byte[1]))).hasMessageContaining("deleted");
         Checkpoint again = put(store, "books", 10, 100);
         assertThat(open().all()).containsExactlyInAnyOrder(earlier, other, again);
+    }
+
+    @Test
+    void aTailIsAppendedOnceAndAfterADeletionReplacesItsBase() throws IOException {
+        CheckpointStore store = open();
+        String seats = ObjectLayout.SNAPSHOTS + "seats";
+        store.put(seats, state(10), new ByteArrayInputStream(new byte[] {1}));
+        var tail = new ObjectTails.Tail(new ObjectBase(seats, 10), true, Bytes.wrap(new byte[] {2}));
+
+        store.append(tail, state(20));
+        store.append(tail, state(30));
+        assertThat(read(store, store.all().getLast())).containsExactly(1, 2);
+
+        store.append(new ObjectTails.Tail(new ObjectBase(seats, 20), false, Bytes.wrap(DELETION)), state(40));
+        assertThat(read(store, store.all().getLast())).isEqualTo(DELETION);
+        requireFiles(1);
+    }
+
+    @Test
+    void o7AfterAnUpgradeOnlyAnObjectDropsTheLogsStateAndItKeepsItsBytes() throws IOException {
+        Checkpoint books = put(open(), "books", 10, 100);
+        Checkpoint seats = put(open(), ObjectLayout.SNAPSHOTS + "seats", 20, 100);
+        CheckpointStore store = new CheckpointStore(directory, 2, () -> LOG, () -> Long.MAX_VALUE,
+                () -> Levels.BARE_CHECKPOINTS, () -> Long.MAX_VALUE, () -> 2_000, null);
+
+        store.check(books);
+        store.check(seats);
+
+        assertThat(store.all()).filteredOn(store::isBare).containsExactly(seats);
+        assertThat(store.state(seats).isBare()).isTrue();
+        assertThat(read(store, seats)).isEqualTo(random(-20, 100));
+        assertThat(store.atOrBelow(20)).isEqualTo(books);
+        assertThat(store.state(books)).isEqualTo(state(10));
+    }
+
+    private void putCopy(String name, long instance) throws IOException {
+        open().putCopy(name, state(instance), 1_000, new ByteArrayInputStream(new byte[1]));
+    }
+
+    @Test
+    void o6ACopyGivesWayToALaterCheckpointOfItsNameAndReplacesNoOriginal() throws IOException {
+        putCopy("rooms", 4);
+        putCopy("books", 5);
+        put(open(), "books", 10, 100);
+        assertThat(open().all()).extracting(Checkpoint::instance).containsExactly(4L, 10L);
+
+        assertThatThrownBy(() -> putCopy("books", 10)).is(refused(Reason.OUTDATED));
+        putCopy("books", 15);
+        putCopy("books", 15);
+        assertThat(open().all()).extracting(Checkpoint::instance).containsExactly(4L, 10L, 15L);
+    }
+
+    @Test
+    void o6ADeletionOutdatesOnlyTheCopiesThatItsCheckpointWouldHaveReplaced() throws IOException {
+        put(open(), "books", 5, 100);
+        put(open(), "books", 10, 100);
+        open().delete("books", 10);
+        assertThat(open().deletions()).containsExactly(new CheckpointDeletion("books", 10, 6, 1_000));
+
+        putCopy("rooms", 6);
+        putCopy("seats", 7);
+        open().delete(List.of(new CheckpointDeletion("rooms", 10, 7, 1_000)));
+        open().delete(List.of(new CheckpointDeletion("rooms", 10, 6, 999)));
+        open().delete(List.of(new CheckpointDeletion("books", 10, 1, 1_000)));
+        assertThat(open().all()).hasSize(3);
+
+        open().delete(List.of(new CheckpointDeletion("rooms", 10, 6, 1_000)));
+        assertThat(open().all()).extracting(Checkpoint::name).containsExactly("books", "seats");
+    }
+
+    @Test
+    void o6AStartFinishesADeletionHoweverManyDeletionsOtherNamesHave() throws IOException {
+        put(open(), "rooms", 10, 100);
+        Path file = file();
+        byte[] bytes = Files.readAllBytes(file);
+        open().delete("rooms", 10);
+        open().delete(LongStream.range(1, 103).mapToObj(at -> new CheckpointDeletion("books", at, at, at)).toList());
+        Files.write(file, bytes);
+
+        assertThat(open().deletions()).hasSize(101);
+        requireFiles(0);
+    }
+
+    @Test
+    void aLostCheckpointIsMissedUntilItIsReplacedOrDeleted() throws IOException {
+        CheckpointStore store = open();
+        for (String name : List.of("books", "rooms")) {
+            Checkpoint lost = put(store, name, 10, 100);
+            Files.delete(file());
+            assertThatThrownBy(() -> read(store, lost)).isInstanceOf(NoSuchFileException.class);
+        }
+        put(store, "books", 9, 100);
+        put(store, "seats", 11, 100);
+        store.delete("rooms", 9);
+        assertThat(open().lostNames()).containsExactly("books", "rooms");
+
+        put(store, "books", 10, 100);
+        store.delete("rooms", 10);
+        assertThat(directory.resolveSibling("damaged-checkpoints")).isEmptyDirectory();
+    }
+
+    @Test
+    void aLostListOfSkippedCommandsKeepsFailingAfterARestart() throws IOException {
+        CheckpointStore store = open();
+        Checkpoint list = put(store, ObjectLayout.SKIPS + "seats", 10, 100);
+        Files.delete(file());
+        store.check(list);
+
+        CheckpointStore next = open();
+        assertThatThrownBy(() -> read(next, next.all().getFirst())).isInstanceOf(IOException.class);
     }
 }

@@ -15,7 +15,9 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.KeyOriginal;
+import io.synod.protocol.stream.Labels;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,5 +123,17 @@ class KeyIndexTests {
             table.turnOver(100, window, log.last() + 1);
             assertThat(table.find(key(100))).isNull();
         }
+    }
+
+    @Test
+    void anAppendWithoutAKeyIsNoOriginalWhateverStandsInForItsKey() {
+        var value = new AtomicAppend.Value(new Labels(List.of("books"), Map.of()), Bytes.ofUtf8("value"));
+        Bytes append = AtomicAppend.of(false, List.of(value), List.of(), List.of()).toBytes();
+        deliver(new EntryWriter(64).keyedValue(SESSION, 1, Bytes.ofUtf8("k1"), append));
+        for (int number = 2; number <= 10; number++) {
+            deliver(addKeyed(new EntryWriter(64), number));
+        }
+
+        assertThat(findAll(TINY)).containsKey(key(2)).doesNotContainKey(key(1));
     }
 }

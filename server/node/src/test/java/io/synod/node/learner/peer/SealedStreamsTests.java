@@ -93,4 +93,19 @@ class SealedStreamsTests {
                 .isThrownBy(() -> new TransferCipher(KEY.forClients(), 42, ASKED, ANSWERED, "this"))
                 .withMessageContaining("client");
     }
+
+    @Test
+    void singleBytesAndAWriteAcrossChunksComeOutInTheirOrder() throws IOException {
+        ByteArrayOutputStream sealed = new ByteArrayOutputStream();
+        try (SealedOutput out = new SealedOutput(cipher("this"), sealed)) {
+            out.write(200);
+            out.write(bytes(70_000));
+            out.finish();
+        }
+        try (SealedInput in = new SealedInput(cipher("this"), new ByteArrayInputStream(sealed.toByteArray()))) {
+            assertThat(in.read()).isEqualTo(200);
+            assertThat(in.readAllBytes()).isEqualTo(bytes(70_000));
+            assertThat(in.read()).isEqualTo(-1);
+        }
+    }
 }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -166,5 +167,27 @@ class RecordWindowTests {
                 reader.get();
             }
         }
+    }
+
+    @Test
+    void anErasureReplacesEachRecordInTheWindowAndNoByteOfItsNeighbours() {
+        RecordWindow window = new RecordWindow(20, 4, Long.MAX_VALUE, chunks);
+        appendStored(window, 24);
+
+        for (long at : List.of(20L, 21L, 23L, 24L, 25L)) {
+            window.replace(rewritten(at));
+        }
+        assertThat(window.read(21)).isEqualTo(rewritten(21));
+
+        appendStored(window, 25);
+        for (Delivered expected : List.of(instance(22), rewritten(23), rewritten(24), instance(25))) {
+            assertThat(window.read(expected.instance())).isEqualTo(expected);
+        }
+    }
+
+    private static Delivered rewritten(long instance) {
+        byte[] bytes = new byte[LogRecords.length(instance(instance)) + 10];
+        new SplittableRandom(instance).nextBytes(bytes);
+        return new Delivered(instance, Bytes.wrap(bytes), List.of());
     }
 }

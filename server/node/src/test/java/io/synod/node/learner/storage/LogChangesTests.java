@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.record.LogRecords;
+import io.synod.node.learner.record.RecordWindow;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import java.io.IOException;
@@ -114,6 +115,33 @@ class LogChangesTests {
 
             assertThat(rig.table.readSnapshot(6)).isEqualTo(LogRecords.record(erased));
             assertThat(rig.table.read(5)).isEmpty();
+        }
+    }
+
+    @Test
+    void aLogThatEndsWithAHoleKeepsItsEnd() throws IOException {
+        try (TableRig rig = new TableRig(store)) {
+            rig.skipTo(6);
+            rig.commit(new LogChange.Prepended(3, 7, TableRig.MARK));
+            rig.restart();
+            assertThat(rig.loaded.last()).isEqualTo(6);
+
+            rig.truncate(4);
+            rig.restart();
+            assertThat(rig.loaded.last()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void anInstanceThatIsCommittedWithAnEarlierBeginningIsNotTakenForAHole() throws IOException {
+        try (TableRig rig = new TableRig(store)) {
+            rig.skipTo(6);
+            RecordWindow window = new RecordWindow(7, 1, 1);
+            window.append(rig.instances(7, 7).getFirst(), 0);
+
+            rig.commit(new LogChange.Appended(window, 7, StoreRig.LOG), new LogChange.Prepended(3, 7, TableRig.MARK));
+
+            rig.requireRecords(7, 7);
         }
     }
 }

@@ -8,9 +8,12 @@ import static org.mockito.Mockito.mock;
 
 import io.synod.node.learner.storage.StoreCopy.Kind;
 import io.synod.runtime.thread.Scheduler;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
@@ -155,5 +158,52 @@ class StoreCopiesTests {
         List<Path> left = List.of(begin(Kind.BACKUP, "left", 0), begin(Kind.OFFERED, "", 0), begin(Kind.STAGED, "", 0));
         new StoreCopies(directory, 0, Scheduler.SYSTEM).open();
         assertThat(left).allSatisfy(path -> assertThat(path).doesNotExist());
+    }
+
+    @Test
+    void noUnfinishedCopyOutlastsAStartOrGetsIntoTheNextCopy() throws IOException {
+        Files.createDirectories(directory.resolve("remnant.partial/left"));
+        Files.createDirectories(directory.resolve("set-aside.forming/left"));
+        StoreRebuild.resume(directory);
+        assertThat(directory).isEmptyDirectory();
+
+        Files.createDirectories(directory.resolve("remnant.partial/left"));
+        assertThat(StoreCopies.make(directory.resolve("remnant-1"), _ -> {})).isEmptyDirectory();
+    }
+
+    @Test
+    void aCopyThatIsBegunAgainHasNoneOfItsFormerFiles() throws Exception {
+        Files.createFile(begin(Kind.STAGED, "", 0).resolve("former"));
+        assertThat(begin(Kind.STAGED, "", 0)).isEmptyDirectory();
+    }
+
+    @Test
+    void manyBackupsDisplaceNeitherAStagedBackupNorACopyInUse() throws Exception {
+        List<Path> kept = List.of(begin(Kind.STAGED, "", 0), begin(Kind.BACKUP, "read", 0));
+        try (var _ = copies.acquire(Kind.BACKUP, "read")) {
+            for (int i = 0; i <= StoreCopies.BACKUPS_MAX; i++) {
+                begin(Kind.BACKUP, "c" + i, 0);
+            }
+        }
+        assertThat(kept).allSatisfy(path -> assertThat(path).exists());
+    }
+
+    @Test
+    void aSentFileNeedsItsChecksumAPlaceInABackupAndRoom() throws Exception {
+        byte[] bytes = {1, 2, 3};
+        String sum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        try (StoreCopy copy = copies.acquire(Kind.STAGED, "")) {
+            copy.put("store/sound", 3, sum, new ByteArrayInputStream(bytes));
+            assertThat(copy.path().resolve("store/sound")).hasBinaryContent(bytes);
+
+            assertThatThrownBy(() -> copy.put("store/other", 3, sum, new ByteArrayInputStream(new byte[3])))
+                    .hasMessageContaining("checksum");
+            assertThat(copy.path().resolve("store/other")).doesNotExist();
+            assertThatThrownBy(() -> copy.put("store/../../store", 3, sum, new ByteArrayInputStream(bytes)))
+                    .hasMessageContaining("must be a path below");
+            assertThatThrownBy(() -> copy.put("store/huge", Long.MAX_VALUE, sum, new ByteArrayInputStream(bytes)))
+                    .hasMessageContaining("no room");
+            assertThat(directory).isEmptyDirectory();
+        }
     }
 }

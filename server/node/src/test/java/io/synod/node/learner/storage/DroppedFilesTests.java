@@ -1,0 +1,88 @@
+package io.synod.node.learner.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.learner.setup.StoreDamage;
+import io.synod.protocol.InstanceRanges.Range;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** K13: no file that may have a last copy is deleted, until the store has its instances or an erasure comes. */
+class DroppedFilesTests {
+
+    @TempDir
+    private Path data;
+
+    @Test
+    void anErasureEmptiesADroppedFileAndASoundCopyOfItStillBecomesARemnant() throws Exception {
+        try (TableRig rig = new TableRig(data.resolve("store"))) {
+            Path file = rig.appendFile(3);
+            byte[] sound = Files.readAllBytes(file);
+            rig.flip(rig.marker(2));
+            rig.table.upkeep().mend(new Range(2, 2));
+            assertThat(FileSearch.holding(data.resolve("store/dropped"), rig.marker(2))).hasSize(1);
+
+            Files.write(Files.createDirectory(data.resolve("store/dropped.partial")).resolve("left"), sound);
+            var _ = rig.table.upkeep().purge();
+            assertThat(FileSearch.holding(data, rig.marker(2))).isEmpty();
+
+            Files.write(file, sound);
+            rig.restart();
+            try (CopyReader remnant =
+                    CopyReader.open(StoreCopies.remnantsIn(data).getFirst(), LogEngine.ROCKS, StoreRig.LOG, null)) {
+                assertThat(remnant.isSalvaged()).isFalse();
+                assertThat(remnant.read(2)).isEqualTo(rig.instances(2, 2).getFirst());
+            }
+            rig.table.reviewDroppedFiles(rig.table.droppedFiles());
+            assertThat(FileSearch.holding(data.resolve("store"), rig.marker(2))).isEmpty();
+        }
+    }
+
+    @Test
+    void aStoreWithHolesKeepsAFileThatItDoesNotKnow() throws IOException {
+        try (TableRig rig = new TableRig(data.resolve("store"))) {
+            rig.appendFile(3);
+            StoreNotes.note(data.resolve("store"), new StoreDamage(2, 2, "its file is missing"));
+            Files.writeString(rig.engine.resolve("000001.sst"), "put back");
+
+            rig.restart();
+
+            assertThat(FileSearch.holding(data.resolve("store/dropped"), "put back")).hasSize(1);
+            assertThat(FileSearch.holding(data.resolve("store/dropped"), rig.marker(1))).isEmpty();
+        }
+    }
+
+    @Test
+    void aMissingFileIsAwaitedAndKeptEvenIfOnlyAPartComesBack() throws Exception {
+        try (TableRig rig = new TableRig(data.resolve("store"))) {
+            Path file = rig.appendFile(3);
+            byte[] sound = Files.readAllBytes(file);
+            Files.delete(file);
+            rig.restart();
+            rig.table.upkeep().mend(new Range(1, 3));
+            Path kept = rig.table.droppedFiles().getFirst().path().resolve(file.getFileName());
+
+            Files.write(file, Arrays.copyOf(sound, 1_000));
+            rig.restart();
+            assertThat(kept).hasSize(1_000);
+            assertThat(StoreCopies.remnantsIn(data)).isEmpty();
+
+            Files.write(file, sound);
+            rig.restart();
+            assertThat(kept).hasBinaryContent(sound);
+            assertThat(rig.table.droppedFiles()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aStoreAwaitsFilesWhileItHasARemnant() throws IOException {
+        DroppedFiles dropped = new DroppedFiles(data.resolve("store/engine"));
+        assertThat(dropped.isAnyAwaited()).isFalse();
+        Files.createDirectory(data.resolve("remnant-1"));
+        assertThat(dropped.isAnyAwaited()).isTrue();
+    }
+}

@@ -1,0 +1,154 @@
+package io.synod.node.learner.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.mock;
+
+import io.synod.learner.output.Delivered;
+import io.synod.learner.setup.StoreDamage;
+import io.synod.node.policy.retention.RetainedLog;
+import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.InstanceRanges.Range;
+import io.synod.protocol.entry.EntryWriter;
+import io.synod.runtime.thread.Scheduler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A hole is known for as long as its instances cannot be read, and only what is lacking is filled or dropped. */
+@Timeout(60)
+class StoreHealingTests {
+
+    private final KnownDamage damage = new KnownDamage(() -> {});
+    private final StoredRecords records = new StoredRecords(damage);
+    private final List<LogChange> handed = new ArrayList<>();
+    private TableRig rig;
+    private StoreHealing healing;
+
+    /** Opens a table with the instances 5 to 9, and snapshots at 4 and 7. */
+    @BeforeEach
+    void open(@TempDir Path data) throws IOException {
+        rig = new TableRig(data.resolve("store"));
+        rig.skipTo(4);
+        rig.append(5);
+        rig.commit(new LogChange.SnapshotTaken(TableRig.snapshot(7), TableRig.MARK));
+        rig.table.settle();
+        RetainedLog kept = new RetainedLog(StoreRig.ALL, 5, 9,
+                new TreeMap<>(Map.of(4L, TableRig.MARK, 7L, TableRig.MARK)), new TreeMap<>(Map.of(4L, 1, 7L, 1)), 0);
+        records.open(rig.table);
+        records.begin(kept, Set.of(4L, 7L));
+        StoreWork work = new StoreWork(records, this::hand, new CompletableFuture<>(), Scheduler.SYSTEM);
+        healing = new StoreHealing(work, damage, kept::extent);
+    }
+
+    @AfterEach
+    void close() {
+        rig.close();
+    }
+
+    /** Stands in for the store's thread, and commits only when someone waits for that. */
+    private void hand(LogChange change) {
+        handed.add(change);
+        if (change instanceof LogChange.Awaited) {
+            assertThatCode(() -> rig.commit(handed.toArray(LogChange[]::new))).doesNotThrowAnyException();
+            for (LogChange one : handed) {
+                if (one instanceof LogChange.Prepended prepended && prepended.end() == records.first()) {
+                    records.first(prepended.first());
+                }
+            }
+            records.committed(handed, rig.last);
+            handed.clear();
+        }
+    }
+
+    @Test
+    void aCheckCorrectsTheHolesAndOnlyThoseAreFilled() throws Exception {
+        rig.flip(rig.marker(8));
+        damage.found(InstanceRanges.of(4, 6), "a passing error");
+        assertThat(healing.unexamined()).isEqualTo(InstanceRanges.of(5, 6));
+        assertThat(healing.lacksSnapshot()).isFalse();
+
+        assertThat(healing.check(5).unreadable().contains(8)).isTrue();
+        assertThat(healing.unexamined()).isEqualTo(InstanceRanges.NONE);
+        assertThat(healing.lacksSnapshot()).isTrue();
+        assertThat(healing.mendHoles()).isEqualTo(InstanceRanges.of(8, 8));
+        assertThat(rig.table.read(8)).isEmpty();
+
+        assertThat(healing.fill(rig.instances(7, 8))).isFalse();
+        assertThat(healing.fill(rig.instances(8, 8))).isTrue();
+        assertThat(damage.get()).isNull();
+        rig.requireRecords(5, 9);
+    }
+
+    @Test
+    void anErasureGetsAnInstanceOrItsDamagedBytesLeaveTheEngine() throws Exception {
+        rig.flip(rig.marker(8));
+
+        assertThat(healing.readOrDrop(7)).isEqualTo(rig.instances(7, 7).getFirst());
+        assertThat(healing.readOrDrop(8)).isNull();
+        assertThat(FileSearch.holding(rig.engine, rig.marker(8))).isEmpty();
+    }
+
+    @Test
+    void theLogGrowsBackwardsOnlyByAdjoiningInstancesAndKnownHoles() throws Exception {
+        assertThat(healing.fill(rig.instances(2, 3))).isFalse();
+        assertThat(healing.prependHole(new Range(2, 3))).isFalse();
+
+        assertThat(healing.fill(rig.instances(3, 4))).isTrue();
+        assertThat(healing.prependHole(new Range(1, 2))).isTrue();
+
+        rig.requireRecords(3, 9);
+        assertThat(damage.holes()).isEqualTo(InstanceRanges.of(1, 2));
+        records.first(2);
+        assertThat(damage.holes()).isEqualTo(InstanceRanges.of(2, 2));
+    }
+
+    @Test
+    void onlyADamagedSnapshotIsDroppedAndANewOneIsDue() throws Exception {
+        rig.flip("<snapshot 7>");
+        damage.doubtSnapshots(true);
+        assertThat(healing.isSnapshotDoubted()).isTrue();
+
+        var _ = healing.checkOtherFiles();
+
+        assertThat(records.snapshots()).containsExactly(4L);
+        assertThat(healing.lacksSnapshot()).isTrue();
+        assertThat(healing.isSnapshotDoubted()).isFalse();
+    }
+
+    @Test
+    void aHoleStaysWhileItsSoundRecordMakesNoSense() throws Exception {
+        LogTable table = mock(LogTable.class, delegatesTo(rig.table));
+        doReturn(new byte[0]).when(table).read(6);
+        doReturn(new byte[1]).when(table).read(7);
+        records.open(table);
+        damage.found(InstanceRanges.of(5, 7), "a read has failed");
+
+        var _ = healing.check(5);
+
+        assertThat(damage.get()).isEqualTo(new StoreDamage(6, 7, "a read has failed"));
+        assertThat(healing.unexamined()).isEqualTo(InstanceRanges.NONE);
+    }
+
+    @Test
+    void earlierInstancesAreAsOldAsTheirFirstTimestamp() throws Exception {
+        Delivered stamped = new Delivered(4, new EntryWriter(64).timestamp(7_000).take(), List.of());
+
+        assertThat(healing.fill(List.of(new Delivered(3, StoreRig.batch(3, 1), List.of()), stamped))).isTrue();
+
+        rig.restart();
+        assertThat(rig.loaded.marks().firstEntry().getValue().timeMillis()).isEqualTo(7_000);
+    }
+}
