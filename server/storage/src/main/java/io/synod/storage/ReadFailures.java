@@ -44,7 +44,7 @@ public final class ReadFailures {
     }
 
     /** Returns whether a failure says nothing about a file's bytes, as with a lock, a permission or a full disk. */
-    static boolean isOfTheHost(@Nullable Throwable failure) {
+    public static boolean isOfTheHost(@Nullable Throwable failure) {
         if (failure instanceof RocksDBException rocks) {
             // An opening reports an SST file that it may not read as corruption, and quotes the real error.
             String message = String.valueOf(rocks.getMessage());

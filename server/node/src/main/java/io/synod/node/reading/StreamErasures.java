@@ -7,7 +7,6 @@ import io.synod.learner.view.ErasureProgress;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.NameRange;
 import io.synod.node.learner.index.StreamList;
-import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Erases streams, and says how far erasures have come, for HTTP and for an embedded member's own library. A refused
  * call throws {@link ProblemException}. Thread-safe.
  */
-public final class StreamErasures {
+public record StreamErasures(LearnerPart learner) {
 
     /** This outlasts several elections. */
     private static final Duration DECISION_WAIT = Duration.ofSeconds(10);
@@ -53,14 +52,6 @@ public final class StreamErasures {
             @JsonDoc("False if this learner retains no value of the stream, as after a typing error; the erasure is"
                     + " made all the same. Null if that was not known in time") @Nullable Boolean found) {}
 
-    private final LearnerPart learner;
-    private final DeliveredLog log;
-
-    public StreamErasures(LearnerPart learner) {
-        this.learner = learner;
-        this.log = learner.log();
-    }
-
     /**
      * Erases the values of a stream, and returns when this learner has delivered the erasure.
      *
@@ -77,18 +68,18 @@ public final class StreamErasures {
         audit.accept("stream='" + stream + "'" + (upTo == null ? "" : " upTo=" + upTo));
 
         new StreamChecks(learner).awaitPresent();
-        LogPosition end = LogPosition.atStartOf(log.last() + 1);
+        LogPosition end = LogPosition.atStartOf(learner.log().last() + 1);
         LogPosition before = after == null ? end : after;
-        ReadProblems.requireSameLog(log, logId, before);
+        ReadProblems.requireSameLog(learner.log(), logId, before);
         if (end.isBefore(before)) {
             throw ProblemException.badRequest("upTo is " + upTo + ", but the log ends with instance "
                     + (end.instance() - 1) + "; use the position that the list of streams or a read gave");
         }
-        learner.calls().erasures().requireDurableLearner(log.logId(), end.instance() - 1);
+        learner.calls().erasures().requireDurableLearner(learner.log().logId(), end.instance() - 1);
         long instance = decide(new LogEntry.Erasure(name, before));
         Boolean found = retains(name);
         ErasureProgress progress = ask(() -> learner.calls().erasures().progress(instance));
-        return new Made(instance, log.logId().toString(), progress.complete(), progress.missing(), found);
+        return new Made(instance, learner.log().logId().toString(), progress.complete(), progress.missing(), found);
     }
 
     static void requireLogId(String parameter, @Nullable String logId) {
@@ -133,7 +124,7 @@ public final class StreamErasures {
     }
 
     private String whyUndelivered() {
-        String known = log.availability().halted();
+        String known = learner.log().availability().halted();
         return known != null ? known : "no leader had it decided within " + DECISION_WAIT.toSeconds() + " s";
     }
 
@@ -162,12 +153,13 @@ public final class StreamErasures {
 
     /** A learner that has stopped or is no member asks nobody, so a caller would wait for it in vain. */
     private Progress describe(Supplier<ErasureProgress> question) {
-        String stopped = log.availability().stopped();
+        String stopped = learner.log().availability().stopped();
         if (stopped != null) {
             throw ProblemException.unavailable(ProblemType.STOPPED, "this learner delivers no more: " + stopped);
         }
         ErasureProgress progress = ask(question);
-        return new Progress(progress.instance(), log.logId().toString(), progress.complete(), progress.missing());
+        return new Progress(progress.instance(), learner.log().logId().toString(), progress.complete(),
+                progress.missing());
     }
 
     private static ErasureProgress ask(Supplier<ErasureProgress> question) {

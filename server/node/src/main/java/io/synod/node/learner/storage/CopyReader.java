@@ -15,7 +15,7 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import io.synod.retention.Holding;
 import io.synod.retention.Retention;
-import io.synod.storage.ResourceExhaustedException;
+import io.synod.storage.ReadFailures;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -173,9 +173,10 @@ public final class CopyReader implements AutoCloseable {
         try {
             return instance < loaded.first() || instance > last ? null
                     : LogRecords.read(instance, table.read(instance));
-        } catch (ResourceExhaustedException e) {
-            throw new UncheckedIOException(e);
         } catch (IOException | IllegalArgumentException e) {
+            if (e instanceof IOException failure && ReadFailures.isOfTheHost(e)) {
+                throw new UncheckedIOException(failure);
+            }
             holes = holes.union(InstanceRanges.of(instance, instance));
             return null;
         }

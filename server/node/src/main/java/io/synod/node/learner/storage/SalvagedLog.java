@@ -84,6 +84,10 @@ final class SalvagedLog implements LogReader {
         for (Path file : files(".sst")) {
             inspect(file, unnamed);
         }
+        LogTable.Loaded flushed = RocksLogContents.parse(state);
+        // A truncation that no SST file has yet may lie in the damaged part of a write-ahead log.
+        deletesRange |=
+                former != null && former.ends(flushed.logId()) && flushed.last() > former.lastOf(flushed.logId());
         readWriteAheadLogs();
         LogTable.Loaded noted = RocksLogContents.parse(state);
         logs.add(noted.logId());
@@ -96,6 +100,10 @@ final class SalvagedLog implements LogReader {
         loggedSnapshots.forEach(this::noteSnapshot);
         for (SstFile file : snapshotFiles) {
             forEach(file.path, (key, record) -> noteSnapshot(LogRecords.number(key), record));
+        }
+        // An iterator reads ahead, and so misses the record next to a damaged block. Each snapshot has a mark.
+        for (long at : noted.marks().tailMap(snapshots.isEmpty() ? 0 : snapshots.lastKey(), false).keySet()) {
+            noteSnapshot(at, readSnapshot(at));
         }
         // A file that is out of date names a former log.
         LogId log = Stream.concat(logs.stream().filter(id -> former == null || !former.ends(id)), logs.stream())
@@ -175,7 +183,7 @@ final class SalvagedLog implements LogReader {
     }
 
     private void noteSnapshot(long instance, byte[] record) {
-        if (isCurrent(instance, record)) {
+        if (record.length > 0 && isCurrent(instance, record)) {
             logs.add(new LogId(LogRecords.number(record)));
             snapshots.put(instance, record.length);
         }

@@ -8,7 +8,7 @@ import io.synod.protocol.InstanceRanges;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.EngineFiles;
-import io.synod.storage.ResourceExhaustedException;
+import io.synod.storage.ReadFailures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,9 +115,10 @@ public final class StoreCopies implements AutoCloseable {
             if (!remnants.containsKey(remnant)) {
                 try {
                     remnants.put(remnant, opener.open(remnant));
-                } catch (ResourceExhaustedException e) {
-                    throw e;
                 } catch (IOException e) {
+                    if (ReadFailures.isOfTheHost(e)) {
+                        throw e;
+                    }
                     setAside(data, remnant, String.valueOf(e.getMessage()));
                 }
                 onChange.run();

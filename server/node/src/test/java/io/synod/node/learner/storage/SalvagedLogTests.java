@@ -249,4 +249,15 @@ class SalvagedLogTests {
             Files.delete(loop);
         }
     }
+
+    @Test
+    void theNewestSnapshotIsFoundRightBehindDamage() throws IOException {
+        try (TableRig rig = filled()) {
+            rig.table.settle();
+            rig.flip("<snapshot 4>");
+        }
+        try (SalvagedLog files = new SalvagedLog(store(), null)) {
+            assertThat(files.load().snapshots()).containsOnlyKeys(2L, 6L);
+        }
+    }
 }

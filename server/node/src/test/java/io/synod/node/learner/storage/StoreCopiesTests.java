@@ -10,6 +10,7 @@ import io.synod.node.learner.storage.StoreCopy.Kind;
 import io.synod.runtime.thread.Scheduler;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -205,5 +206,14 @@ class StoreCopiesTests {
                     .hasMessageContaining("no room");
             assertThat(directory).isEmptyDirectory();
         }
+    }
+
+    @Test
+    void aPassingErrorSetsNoRemnantAside() throws IOException {
+        Path remnant = Files.createDirectory(directory.resolve("remnant-1"));
+        assertThatThrownBy(() -> copies.openRemnants(path -> {
+            throw new FileSystemException(path.toString(), null, "Too many open files");
+        })).isInstanceOf(FileSystemException.class);
+        assertThat(remnant).exists();
     }
 }

@@ -181,4 +181,24 @@ class StoreRebuildTests {
             assertThat(files.load().snapshots()).isEmpty();
         }
     }
+
+    @Test
+    void aFlipInTheTruncationBringsNoInstanceOfTheFormerLogBack() throws Exception {
+        try (TableRig rig = new TableRig(directory.resolve("store"))) {
+            rig.bytes = 1;
+            rig.appendFile(8);
+            rig.truncate(5);
+            RecordWindow window = new RecordWindow(6, 1, 1);
+            window.append(rig.instances(6, 6).getFirst(), 0);
+            rig.commit(new LogChange.Appended(window, 6, NEXT_LOG));
+        }
+        StoreRig.flipBit(StoreRig.file(directory, ".log"), 40);
+        Files.createFile(directory.resolve("store").resolve(CopyReader.DAMAGED));
+
+        Continuation former = new Continuation(StoreRig.LOG, 5);
+        try (CopyReader copy = CopyReader.open(directory, LogEngine.ROCKS, NEXT_LOG, former)) {
+            assertThat(copy.read(5)).isNotNull();
+            assertThat(copy.read(7)).isNull();
+        }
+    }
 }
