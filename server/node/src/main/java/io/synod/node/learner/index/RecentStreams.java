@@ -36,6 +36,7 @@ final class RecentStreams {
     /** The number of the newest entry of each bucket. Entries are numbered from 1. */
     @GuardedBy("this")
     private final long[] heads;
+    @GuardedBy("this")
     private final long[] instances;
     @GuardedBy("this")
     private final int[] hashes;
@@ -95,6 +96,7 @@ final class RecentStreams {
         first = Math.max(first, instance);
     }
 
+    @GuardedBy("this")
     private int slotOf(long entry) {
         return (int) (entry & (instances.length - 1));
     }
