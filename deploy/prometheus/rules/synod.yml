@@ -61,6 +61,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} takes {{ $value | humanizeDuration }} for its slowest commits (p99)"
 
+      - alert: SynodMemberSick
+        expr: paxos_member_sick == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is sick: {{ $labels.cause }}"
+
       # The limit is half the default leader timeout. The metric shows a pause for 70 s at most, so a single pause is no alert.
       - alert: SynodLoopPauses
         expr: paxos_loop_pause_max_seconds > 0.15

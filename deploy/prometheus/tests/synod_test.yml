@@ -629,6 +629,20 @@ tests:
           - exp_labels: {severity: "warning", instance: "acceptor-0", where: "receive_buffer"}
             exp_annotations: {summary: "The system drops 2 datagrams a second before acceptor-0 reads them"}
 
+  # A sickness that lasts; one that passes is no alert.
+  - interval: 5s
+    input_series:
+      - series: 'paxos_member_sick{instance="replica-0",cause="disk"}'
+        values: '1x10'
+      - series: 'paxos_member_sick{instance="replica-1",cause="lag"}'
+        values: '0x5 1x3 0'
+    alert_rule_test:
+      - eval_time: 40s
+        alertname: SynodMemberSick
+        exp_alerts:
+          - exp_labels: {severity: "warning", instance: "replica-0", cause: "disk"}
+            exp_annotations: {summary: "replica-0 is sick: disk"}
+
   # Long pauses that recur; a single long pause and short pauses are no alert.
   - interval: 5s
     input_series:

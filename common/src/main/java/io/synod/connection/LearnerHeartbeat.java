@@ -7,7 +7,7 @@ import io.synod.protocol.LogId;
  *
  * @param log its log; unknown until the cluster has formed one
  * @param learners how many learners the cluster has
- * @param trouble why the learner delivers nothing, so that another may serve better; empty if it follows the log
+ * @param trouble why another learner may serve better; empty if there is no such reason
  * @param timeMillis the time since 1970 by which its tokens expire; 0 if it takes no new token within a connection
  */
 public record LearnerHeartbeat(LogId log, int id, int learners, String trouble, long timeMillis) {}

@@ -1,8 +1,10 @@
 package io.synod.health;
 
+import io.synod.answer.Sickness.Cause;
 import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.NodeId;
+import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import java.util.ArrayList;
@@ -22,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
 
-    /** A learner counts as behind if it lacks more than this many instances. */
-    public static final int LAG_INSTANCES_MAX = 2_000;
+    /** A learner that has just started, or is of an earlier version, cannot tell its lag in seconds. */
+    private static final int LAG_INSTANCES_MAX = 2_000;
 
     /** Returns the members that host the given role. */
     public List<ServiceReport> with(RoleType role) {
@@ -61,11 +63,16 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
 
     /**
      * Returns whether the cluster takes values, every service is healthy, and no copy of the log is lacked or differs.
-     * A learner that lags still counts as healthy.
      */
     public boolean isHealthy() {
         return takesValues() && services.stream().allMatch(ServiceReport::isHealthy) && history().problem().isEmpty()
-                && history().difference().isEmpty();
+                && history().difference().isEmpty() && services.stream().noneMatch(this::isUnheard);
+    }
+
+    /** An acceptor that is no replica expects no answers, so only the leader can tell that its votes are lost. */
+    boolean isUnheard(ServiceReport service) {
+        ServiceReport leader = leader();
+        return service.type() == NodeType.ACCEPTOR && leader != null && leader.hasLost(service.id());
     }
 
     /** Counts the copies of the log. */
@@ -209,6 +216,7 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
 
     /** Returns whether a service is a learner that lags far enough for the verdict to report it. */
     public boolean isBehind(ServiceReport service) {
-        return service.hosts(RoleType.LEARNER) && lag(service) > LAG_INSTANCES_MAX;
+        return service.sickness().is(Cause.LAG) || service.hosts(RoleType.LEARNER)
+                && !service.view().flag("/node/well") && lag(service) > LAG_INSTANCES_MAX;
     }
 }

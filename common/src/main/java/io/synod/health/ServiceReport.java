@@ -1,6 +1,7 @@
 package io.synod.health;
 
 import io.synod.acceptor.view.RejoinRemedy;
+import io.synod.answer.Sickness;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.protocol.ChosenLimits;
@@ -99,9 +100,17 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         } else {
             complaints.add(whyStopped());
         }
+        if (complaints.isEmpty()) {
+            addUnlessEmpty(complaints, "", sickness().text());
+        }
         addUnlessEmpty(complaints, "store damaged: ", view.text(learner("damage")));
         addUnlessEmpty(complaints, "would meet damage at its next start: ", view.text("/node/startDamage"));
         return complaints;
+    }
+
+    /** Returns the result of the member's {@link MemberHealth}. Its texts are empty if the member tells none. */
+    Sickness sickness() {
+        return new Sickness(view.text("/node/sickness/cause"), view.text("/node/sickness/text"));
     }
 
     private static void addUnlessEmpty(List<String> complaints, String lead, String cause) {
@@ -137,7 +146,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
     }
 
     boolean hasHungDisk(RoleType role) {
-        return syncAgeMillis(role) >= STUCK_MILLIS;
+        return syncAgeMillis(role) >= MemberHealth.SICK_MILLIS;
     }
 
     private String hungDisk() {
@@ -189,6 +198,13 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
         return ofAcceptor(acceptorId, "status").isEmpty()
                 ? silentMillis.matches("-?\\d{1,18}") && !isRecent(Long.parseLong(silentMillis))
                 : !hearsVoting(acceptorId);
+    }
+
+    /** Returns whether this proposer has heard an acceptor before, but no longer does. */
+    boolean hasLost(int acceptorId) {
+        String silentMillis = ofAcceptor(acceptorId, "silentMillis");
+        return silentMillis.matches("\\d{1,18}") && Long.parseLong(silentMillis) >= Math
+                .max(MemberHealth.SICK_MILLIS, view.number("/node/leaseMillis", 0));
     }
 
     private static boolean isRecent(long silentMillis) {

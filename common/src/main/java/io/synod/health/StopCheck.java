@@ -1,5 +1,6 @@
 package io.synod.health;
 
+import io.synod.answer.Sickness.Cause;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.RoleType;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 record StopCheck(ClusterReport cluster, NodeId node, Set<String> stopping) {
 
     /** A well member syncs and sends at least once a second, unless its timing is configured to be slower. */
-    private static final long RECENT_MILLIS = 3_000;
+    private static final long RECENT_MILLIS = MemberHealth.LATE_MILLIS;
 
     /** Says why the member is needed; null if it may stop. */
     @Nullable
@@ -77,6 +78,9 @@ record StopCheck(ClusterReport cluster, NodeId node, Set<String> stopping) {
         }
         if (!saysItWorks(member, role)) {
             return "";
+        }
+        if (member.sickness().is(Cause.PAUSES) || member.sickness().is(Cause.VOTES)) {
+            return "it " + member.sickness().text();
         }
         return role == RoleType.ACCEPTOR ? lackOfLeader(member) : lackOfAcceptors(member, role);
     }

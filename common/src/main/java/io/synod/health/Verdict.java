@@ -47,9 +47,22 @@ public record Verdict(Level level, String title, String text) {
      */
     public static Verdict of(ClusterReport now, @Nullable ClusterReport before) {
         Verdict worst = ofWorstProblem(now, before);
+        String text = worst.level == Level.BAD ? worst.text : withSick(worst.text, now);
         // Every erasure is incomplete for a while, so that alone is no problem. What holds it up has its own verdict.
         String erasure = now.incompleteErasure();
-        return erasure.isEmpty() ? worst : new Verdict(worst.level, worst.title, worst.text + " " + erasure + ".");
+        return new Verdict(worst.level, worst.title, erasure.isEmpty() ? text : text + " " + erasure + ".");
+    }
+
+    /** Adds the sick members that a worse problem has left unnamed, and what to do about a sick leader. */
+    private static String withSick(String text, ClusterReport now) {
+        List<ServiceReport> sick = now.services().stream().filter(one -> !one.sickness().text().isEmpty()).toList();
+        String unnamed = list(sick.stream().filter(one -> !text.contains(one.name() + " ")).toList(),
+                one -> one.sickness().text());
+        List<ServiceReport> fit = those(now, RoleType.PROPOSER, ServiceReport::isHealthy);
+        return (unnamed.isEmpty() ? text : text + " " + unnamed + ".")
+                + (fit.isEmpty() || sick.stream().noneMatch(ServiceReport::isLeader) ? ""
+                        : " If the leader's line or host is the slow one, ./synod members lead " + fit.getFirst().id()
+                                + " moves the lead.");
     }
 
     private static Verdict ofWorstProblem(ClusterReport now, @Nullable ClusterReport before) {
@@ -117,7 +130,7 @@ public record Verdict(Level level, String title, String text) {
             return ofLearners(now, "Behind.", behind, learner -> lacks(now, learner));
         }
         List<ServiceReport> lacking =
-                now.services().stream().filter(service -> !shortcoming(service, leader).isEmpty()).toList();
+                now.services().stream().filter(service -> !shortcoming(now, service, leader).isEmpty()).toList();
         String copies = now.history().problem();
         if (lacking.isEmpty() && copies.isEmpty()) {
             return ofComplete(now, leader);
@@ -126,7 +139,8 @@ public record Verdict(Level level, String title, String text) {
         String further = (copies + " " + ConsumerHealth.stuck(now)).strip();
         return lacking.isEmpty() ? new Verdict(Level.WARN, "Too few copies.", further)
                 : new Verdict(Level.WARN, "Working, not complete.",
-                        (list(lacking, service -> shortcoming(service, leader)) + "." + advice(now) + " " + further)
+                        (list(lacking, service -> shortcoming(now, service, leader)) + "." + advice(now) + " "
+                                + further)
                                 .strip());
     }
 
@@ -230,12 +244,15 @@ public record Verdict(Level level, String title, String text) {
     }
 
     /** Describes a service's problem in a cluster that works as a whole; empty if the service has no problem. */
-    private static String shortcoming(ServiceReport service, ServiceReport leader) {
+    private static String shortcoming(ClusterReport now, ServiceReport service, ServiceReport leader) {
         if (service.absence() != null) {
             return absence(service);
         }
         if (!service.complaints().isEmpty()) {
             return String.join(", ", service.complaints());
+        }
+        if (now.isUnheard(service)) {
+            return "is not heard by the leader";
         }
         return isFull(service, leader) ? "has no room for new instances" : service.ready() ? "" : "is not ready";
     }
@@ -266,7 +283,8 @@ public record Verdict(Level level, String title, String text) {
     }
 
     private static String lacks(ClusterReport now, ServiceReport learner) {
-        return "lacks " + number(now.lag(learner)) + " instances";
+        String sickness = learner.sickness().text();
+        return (sickness.isEmpty() ? "" : sickness + ", and ") + "lacks " + number(now.lag(learner)) + " instances";
     }
 
     private static String absence(ServiceReport service) {

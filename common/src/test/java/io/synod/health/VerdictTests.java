@@ -52,6 +52,40 @@ class VerdictTests {
     }
 
     @Test
+    void aSickMemberIsNamedAlsoBesideAnOverloadAndASickLeaderWithTheCommandToGive() {
+        setNode("acceptor-1", "sickness/text", "hears no leader");
+        expect(WARN, "Working, not complete. acceptor-1 hears no leader.", true, false);
+        set("proposer-0", "queuedValues", 6_000);
+        assertThat(verdict()).startsWith("Overloaded.").endsWith(" acceptor-1 hears no leader.");
+        setNode("proposer-0", "sickness/text", "leads, and lets values wait for 6 s");
+        assertThat(verdict()).endsWith("./synod members lead 1 moves the lead.");
+    }
+
+    @Test
+    void aLagCountsInSecondsAndNotInInstances() {
+        set("learner-0", "delivered", 10);
+        setNode("learner-0", "well", "true");
+        expect(GOOD, HEALTHY, true, true);
+        set("learner-1", "delivered", 8_998);
+        setNode("learner-1", "sickness/cause", "lag");
+        setNode("learner-1", "sickness/text", "is behind the others by 6 s");
+        expect(WARN, "Behind. learner-1 is behind the others by 6 s, and lacks 2 instances."
+                + " The others deliver as usual.", true, false);
+    }
+
+    @Test
+    void theLeaderNamesAnAcceptorWhoseVotesAreLost() {
+        set("proposer-0", "acceptors/2/silentMillis", 4_999);
+        expect(GOOD, HEALTHY, true, true);
+        set("proposer-0", "acceptors/2/silentMillis", 5_000);
+        expect(WARN, "Working, not complete. acceptor-2 is not heard by the leader.", true, false);
+    }
+
+    private void setNode(String service, String field, String value) {
+        views.computeIfAbsent(service, _ -> new HashMap<>()).put("/node/" + field, value);
+    }
+
+    @Test
     void healthy() {
         expect(GOOD, HEALTHY, true, true);
     }

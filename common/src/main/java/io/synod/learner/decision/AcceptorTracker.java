@@ -43,6 +43,7 @@ public final class AcceptorTracker {
         boolean leaving;
         boolean registered;
         long spokeNanos;
+        long confirmedNanos;
         long registerSentNanos;
         long nextRegisterNanos;
         long registerWaitNanos = REGISTER_WAIT_NANOS_MIN;
@@ -231,6 +232,7 @@ public final class AcceptorTracker {
         State state = states[acceptor];
         boolean first = !state.registered;
         state.registered = true;
+        state.confirmedNanos = nowNanos;
         nameLog(state, reply.logId());
         onTrimPoint(acceptor, reply.trimPoint());
         watermark(state, reply.watermark());
@@ -373,7 +375,9 @@ public final class AcceptorTracker {
         List<LearnerView.AcceptorView> views = new ArrayList<>();
         for (int id = 0; id < states.length; id++) {
             if (isMember(id)) {
-                views.add(new LearnerView.AcceptorView(id, states[id].registered, speaks(id, nowNanos), trimPoint(id)));
+                boolean isLeased =
+                        states[id].registered && nowNanos - states[id].confirmedNanos <= settings.leaseNanos();
+                views.add(new LearnerView.AcceptorView(id, isLeased, speaks(id, nowNanos), trimPoint(id)));
             }
         }
         return views;

@@ -93,7 +93,7 @@ public record LearnerView(
      * An acceptor as the learner sees it.
      *
      * @param id the acceptor's id
-     * @param registered whether this learner is registered at the acceptor
+     * @param registered whether the acceptor has confirmed this learner's registration within the last lease
      * @param speaks whether the acceptor votes in this learner's log and was heard recently
      * @param trimPoint the instance up to which the acceptor has trimmed
      */

@@ -542,6 +542,11 @@ public final class EventLoop implements Loop, Runnable, CommitReports {
         return pauses.longestNanos(nanoClock.getAsLong());
     }
 
+    /** Returns the sum of the pauses of 100 ms or more, in nanoseconds. Each counts with at most 2 s. */
+    public long pausedNanos() {
+        return pauses.sumNanos();
+    }
+
     /** Returns how many rounds had something to do. */
     public long rounds() {
         return rounds.get();

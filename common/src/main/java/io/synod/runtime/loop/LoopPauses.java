@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * deadline.
  *
  * <p>Only time makes this class forget a pause, so readers do not affect each other. The thread that drives the node
- * reports to this class, and any thread may call {@link #longestNanos}.
+ * reports to this class, and any thread may ask it.
  */
 final class LoopPauses {
 
@@ -21,11 +21,17 @@ final class LoopPauses {
     private static final int PERIODS = 7;
     private static final long NOT_RUNNING = Long.MIN_VALUE;
 
+    /** A busy loop has shorter pauses by itself. */
+    private static final long LONG_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
+    /** One pause that is over, however long it was, must not look like many. */
+    private static final long LONG_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
     private record Longest(long period, long nanos) {}
 
     private final AtomicReferenceArray<@Nullable Longest> byPeriod = new AtomicReferenceArray<>(PERIODS);
     /** When the present pause began. While the loop waits, this is the deadline of the wait. */
     private final AtomicLong sinceNanos = new AtomicLong(NOT_RUNNING);
+    private final AtomicLong sumNanos = new AtomicLong();
     private boolean waits;
 
     /** Notes that the loop is about to read its socket. */
@@ -53,6 +59,9 @@ final class LoopPauses {
         if (longest == null || longest.period != period || longest.nanos < nanos) {
             byPeriod.set(index, new Longest(period, nanos));
         }
+        if (nanos >= LONG_NANOS_MIN) {
+            sumNanos.addAndGet(Math.min(nanos, LONG_NANOS_MAX));
+        }
         sinceNanos.lazySet(nextSinceNanos);
         Activities.recordIfSlow(waits ? "late wake-up" : "long round", nanos);
     }
@@ -73,5 +82,9 @@ final class LoopPauses {
             }
         }
         return nanos;
+    }
+
+    long sumNanos() {
+        return sumNanos.get();
     }
 }

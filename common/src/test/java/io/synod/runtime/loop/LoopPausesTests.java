@@ -62,4 +62,13 @@ class LoopPausesTests {
             pauses.onWait(nowNanos + MILLIS, SECONDS);
         }
     }
+
+    @Test
+    void theSumLeavesOutShortPausesAndLimitsLongOnes() {
+        pauses.onRead(0);
+        pauses.onRead(99 * MILLIS);
+        pauses.onRead(199 * MILLIS);
+        pauses.onRead(60 * SECONDS);
+        assertThat(pauses.sumNanos()).isEqualTo(2_100 * MILLIS);
+    }
 }

@@ -89,6 +89,7 @@ public final class ServerNode implements AutoCloseable {
     private final List<RolePart> parts = new ArrayList<>();
     private final Map<RoleType, DiskProbe> disks = new EnumMap<>(RoleType.class);
     private final NodeViews views;
+    private final HealthWatch health;
     private final Sharing sharing;
     private final DropLog dropLog;
     private final NodeScrub scrub = new NodeScrub(this);
@@ -161,6 +162,7 @@ public final class ServerNode implements AutoCloseable {
             disks.put(RoleType.LEARNER, new DiskProbe(description.learnerDirectory()));
         }
         this.views = new NodeViews(loop, node, probes);
+        this.health = new HealthWatch(this, calls);
         this.sharing = newSharing(core, learnerPart, calls);
         this.dropLog = new DropLog(node, transport.endpoint());
         this.shutdown = new GracefulShutdown(loop, roles);
@@ -302,6 +304,7 @@ public final class ServerNode implements AutoCloseable {
             }
         });
         core.keys().start();
+        health.start();
         for (DiskProbe disk : disks.values()) {
             disk.start();
         }
@@ -332,6 +335,7 @@ public final class ServerNode implements AutoCloseable {
      * before the loop does.
      */
     public void loopStops() {
+        health.stop();
         scrub.stop();
         parts.forEach(RolePart::stop);
         disks.values().forEach(DiskProbe::close);
@@ -408,6 +412,10 @@ public final class ServerNode implements AutoCloseable {
     /** Returns a new object that takes this node into a new log. */
     public NewLogs newLogs() {
         return new NewLogs(core, core.description().has(RoleType.LEARNER) ? learner().copies() : null);
+    }
+
+    public HealthWatch health() {
+        return health;
     }
 
     public NodeScrub scrub() {

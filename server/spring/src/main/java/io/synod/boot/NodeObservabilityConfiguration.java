@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.config.MeterFilter;
+import io.synod.answer.Sickness;
 import io.synod.boot.config.ClientServices;
 import io.synod.boot.observability.HelpTexts;
 import io.synod.boot.observability.Meters;
@@ -49,6 +50,17 @@ class NodeObservabilityConfiguration {
         return new NodeMetrics(node.core(), node.transport().endpoint());
     }
 
+    @Bean
+    MeterBinder sicknessMetrics(ServerNode node) {
+        return registry -> {
+            for (Sickness.Cause cause : Sickness.Cause.values()) {
+                new Meters(registry).gauge("paxos.member.sick",
+                        () -> node.health().sickness() instanceof Sickness now && now.is(cause) ? 1 : 0,
+                        "cause", cause.label());
+            }
+        };
+    }
+
     /** Anyone may read the metrics, so they name no token. */
     @Bean
     MeterBinder sharingMetrics(ServerNode node) {
@@ -90,7 +102,7 @@ class NodeObservabilityConfiguration {
 
     @Bean
     HealthIndicator membershipHealthIndicator(ServerNode node, ObjectProvider<TokenVerifier> verifier) {
-        return NodeHealth.membership(node.views(), verifier.getIfAvailable());
+        return NodeHealth.membership(node.views(), node.health(), verifier.getIfAvailable());
     }
 
     @Bean

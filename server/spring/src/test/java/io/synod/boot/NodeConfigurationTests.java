@@ -135,8 +135,8 @@ class NodeConfigurationTests {
             });
             assertThat(health(context.getBean("membershipHealthIndicator")).getDetails()).containsEntry("acceptor",
                     "does not vote yet: waits for acceptor 1, acceptor 2");
-            NodeViews rejoining = idleViews(context.getBean(ServerNode.class));
-            assertThat(health(NodeHealth.membership(rejoining, null))).satisfies(membership -> {
+            ServerNode node = context.getBean(ServerNode.class);
+            assertThat(health(NodeHealth.membership(idleViews(node), node.health(), null))).satisfies(membership -> {
                 assertThat(membership.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
                 assertThat(membership.getDetails()).containsEntry("acceptor", "it rejoins");
             });

@@ -44,7 +44,8 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private final CountDownLatch gone = new CountDownLatch(1);
     /** The thread that is sending. This object's monitor guards it, since that thread goes on to other work. */
     private @Nullable Thread sender;
-    private volatile long heardNanos = System.nanoTime();
+    private final long begunNanos = System.nanoTime();
+    private volatile long heardNanos = begunNanos;
 
     ApplicationConnection(Connections all, Connections.Handshake handshake, SubscriberSocket socket) {
         this.all = all;
@@ -143,7 +144,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
             end(SubscriptionEnd.Kind.SILENT);
         }
         calls.expire(System.nanoTime());
-        return HeartbeatMessages.write(all.heartbeat());
+        return HeartbeatMessages.write(all.heartbeat(System.nanoTime() - begunNanos));
     }
 
     @Override

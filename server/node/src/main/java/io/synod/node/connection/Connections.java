@@ -1,6 +1,8 @@
 package io.synod.node.connection;
 
 import io.synod.answer.ProblemType;
+import io.synod.answer.Sickness;
+import io.synod.answer.Sickness.Cause;
 import io.synod.cluster.BufferSizes;
 import io.synod.connection.Channel;
 import io.synod.connection.LearnerHeartbeat;
@@ -38,7 +40,8 @@ public final class Connections implements AutoCloseable {
     /** A connection takes about 200 kB while it is idle. */
     private static final int CONNECTIONS_MAX = 1_024;
     private static final long RELAYED_BYTES_MAX = BufferSizes.ofThisHeap().of(32L << 20);
-    private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(3);
+    /** An application may know no other member, so a sick learner that still serves lets a connection last so long. */
+    private static final long STAY_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
     /** What the handshake of a connection has shown. {@link ConnectionToken} has the present token. */
     public record Handshake(@Nullable Caller caller, @Nullable String authorization, String source, String host) {
@@ -153,21 +156,22 @@ public final class Connections implements AutoCloseable {
                 new SessionMeter(listeners));
     }
 
-    LearnerHeartbeat heartbeat() {
+    LearnerHeartbeat heartbeat(long connectedForNanos) {
         DeliveredLog log = node.learner().log();
         return new LearnerHeartbeat(log.hasFormerName() ? LogId.UNKNOWN : log.logId(), node.core().description().id(),
-                node.core().node().memberships().newest().layout().learnerIds().count(), trouble(log),
-                System.currentTimeMillis());
+                node.core().node().memberships().newest().layout().learnerIds().count(),
+                trouble(log, connectedForNanos), System.currentTimeMillis());
     }
 
-    private String trouble(DeliveredLog log) {
+    private String trouble(DeliveredLog log, long connectedForNanos) {
         String paused = log.availability().halted();
         if (paused != null) {
             return paused;
         }
-        // Only the loop notices that the learner is cut off, and another thread sends the heartbeat.
-        if (node.loop().sinceLastRoundNanos() > STUCK_NANOS) {
-            return "its loop does not run";
+        Sickness sickness = node.health().reasonToAvoid();
+        if (sickness != null
+                && (sickness.is(Cause.STUCK) || sickness.is(Cause.LAG) || connectedForNanos >= STAY_NANOS_MIN)) {
+            return "it " + sickness.text();
         }
         return node.learner().isCatchingUp() ? "it is catching up from another learner" : "";
     }

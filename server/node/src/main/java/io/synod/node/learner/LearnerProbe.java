@@ -1,6 +1,5 @@
 package io.synod.node.learner;
 
-import io.synod.health.ClusterReport;
 import io.synod.learner.Learner;
 import io.synod.learner.view.LearnerView;
 import io.synod.node.status.Condition;
@@ -9,16 +8,23 @@ import io.synod.node.status.StoreProbe;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the learner in the {@code paxos} endpoint and in health. */
 final class LearnerProbe implements RoleProbe<LearnerView> {
+
+    /** A learner has caught up when it delivers within this time all that it knew to be decided. */
+    private static final long LAG_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     private final Learner learner;
     private final Quorums quorums;
     private final StoreProbe store;
     /** Once this is true, neither a burst of values nor the loss of the quorum makes all learners unready together. */
     private volatile boolean hasCaughtUp;
+
+    private long target = Long.MAX_VALUE;
+    private long targetNanos;
 
     LearnerProbe(Learner learner, Quorums quorums, StoreProbe store) {
         this.store = store;
@@ -34,8 +40,12 @@ final class LearnerProbe implements RoleProbe<LearnerView> {
     @Override
     public LearnerView view(long nowNanos) {
         LearnerView view = learner.view(nowNanos);
+        if (!hearsQuorum(view) || target == Long.MAX_VALUE || nowNanos - targetNanos > LAG_NANOS_MAX) {
+            target = hearsQuorum(view) ? view.known() : Long.MAX_VALUE;
+            targetNanos = nowNanos;
+        }
         hasCaughtUp = (view.state() == LearnerView.State.CURRENT || view.state() == LearnerView.State.BEHIND)
-                && (hasCaughtUp || view.gapInstances() <= ClusterReport.LAG_INSTANCES_MAX && hearsQuorum(view));
+                && (hasCaughtUp || view.delivered() >= target);
         // The role does not know which of its holes the cluster has given up.
         return view.damage() == null ? view : view.withDamage(store.damage());
     }

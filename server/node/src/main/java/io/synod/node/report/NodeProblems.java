@@ -1,5 +1,6 @@
 package io.synod.node.report;
 
+import io.synod.answer.Sickness;
 import io.synod.node.ServerNode;
 import io.synod.node.status.NodeViews;
 import io.synod.protocol.RoleType;
@@ -58,6 +59,10 @@ public final class NodeProblems {
         // The words of an acceptor follow its name.
         node.views().absences().forEach((role, why) -> problems.add(role == RoleType.ACCEPTOR && !problems.contains(why)
                 ? "acceptor " + node.core().description().id() + " " + why : why));
+        Sickness sickness = node.health().reasonToAvoid();
+        if (problems.isEmpty() && sickness != null) {
+            problems.add(node.core().identity().nodeId() + " " + sickness.text());
+        }
         return List.copyOf(problems);
     }
 }

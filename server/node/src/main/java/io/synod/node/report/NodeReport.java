@@ -93,7 +93,8 @@ public final class NodeReport {
                 Long.toHexString(node.settings().incarnation()), new LevelRange(levels.lowest(), levels.highest()),
                 verifier == null ? null : verifier.outage(), server.syncAgeMillis(RoleType.ACCEPTOR),
                 server.syncAgeMillis(RoleType.LEARNER), description.timing().learnerLease().toMillis(),
-                server.scrub().damage());
+                server.scrub().damage(), server.health().sickness(), server.health().hasNoSymptom()
+                        && server.views().shortcomings().isEmpty() && (verifier == null || verifier.outage() == null));
     }
 
     private ClusterInfo clusterInfo(NodeViews.@Nullable Views current) {

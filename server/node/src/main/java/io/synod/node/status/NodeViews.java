@@ -41,6 +41,12 @@ public final class NodeViews {
     public record Views(long takenNanos, Map<RoleType, Object> roles, @Nullable String storageFailure,
             List<String> olderClients) {
 
+        /** Returns the view of a role; null when there is none. */
+        public <V> @Nullable V of(RoleType role, Class<V> type) {
+            Object view = roles.get(role);
+            return type.isInstance(view) ? type.cast(view) : null;
+        }
+
         public long ageNanos() {
             return System.nanoTime() - takenNanos;
         }
@@ -109,8 +115,7 @@ public final class NodeViews {
     /** Returns the newest view of one role; null when there is none. */
     public <V> @Nullable V current(RoleProbe<V> probe, Class<V> type) {
         Views views = current();
-        Object view = views == null ? null : views.roles().get(probe.role());
-        return type.isInstance(view) ? type.cast(view) : null;
+        return views == null ? null : views.of(probe.role(), type);
     }
 
     /** Returns the reader of a number in one role's newest view, which reads 0 before there is any view. */

@@ -1,6 +1,8 @@
 package io.synod.boot.observability;
 
+import io.synod.answer.Sickness;
 import io.synod.cluster.key.KeyFollower;
+import io.synod.node.HealthWatch;
 import io.synod.node.access.TokenVerifier;
 import io.synod.node.report.NodeReport;
 import io.synod.node.status.Condition;
@@ -127,16 +129,19 @@ public final class NodeHealth {
 
     /**
      * Component {@code membership}: whether the cluster can count on this node, because its roles are members, its
-     * acceptor votes, its learner has caught up, and it can judge the applications' tokens.
+     * acceptor votes, its learner has caught up, it is not to be avoided, and it can judge the applications' tokens.
      *
      * @param verifier null if the node takes no JWTs
      */
-    public static HealthIndicator membership(NodeViews views, @Nullable TokenVerifier verifier) {
+    public static HealthIndicator membership(NodeViews views, HealthWatch watch, @Nullable TokenVerifier verifier) {
         return () -> {
-            Health ofRoles = upWithout(views.shortcomings());
+            Health.Builder health = upWithout(views.shortcomings());
+            Sickness sickness = watch.reasonToAvoid();
+            if (sickness != null) {
+                health.outOfService().withDetail("sickness", sickness.text());
+            }
             String outage = verifier == null ? null : verifier.outage();
-            return outage == null ? ofRoles
-                    : Health.outOfService().withDetails(ofRoles.getDetails()).withDetail("jwt", outage).build();
+            return (outage == null ? health : health.outOfService().withDetail("jwt", outage)).build();
         };
     }
 
@@ -145,13 +150,13 @@ public final class NodeHealth {
      * end.
      */
     public static HealthIndicator removal(NodeViews views) {
-        return () -> upWithout(views.removals());
+        return () -> upWithout(views.removals()).build();
     }
 
-    private static Health upWithout(Map<RoleType, String> reasons) {
+    private static Health.Builder upWithout(Map<RoleType, String> reasons) {
         Health.Builder health = reasons.isEmpty() ? Health.up() : Health.outOfService();
         reasons.forEach((role, why) -> health.withDetail(role.name().toLowerCase(Locale.ROOT), why));
-        return health.build();
+        return health;
     }
 
     /** Component {@code quorum}: whether the roles see those that they need. */
