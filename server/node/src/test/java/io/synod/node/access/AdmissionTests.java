@@ -11,6 +11,7 @@ import io.synod.cluster.property.PropertyValues;
 import io.synod.node.Logged;
 import io.synod.node.problem.ProblemException;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -198,11 +199,13 @@ class AdmissionTests {
     }
 
     @Test
-    void aConnectionIsWatchedAfterATimeWithoutAny() throws InterruptedException {
+    void aConnectionIsWatchedAfterATimeWithoutAny() throws NoSuchFieldException {
         Caller withdrawn = new Caller("app", HttpRole.READER).validWhile(() -> false);
         TokenWatch.start(withdrawn, () -> {}, () -> {}).close();
-        // The shared task ends at its next look, and nothing shows that.
-        Thread.sleep(400);
+        // The shared task ends at its next look, and only this field shows that.
+        Field isRunning = TokenWatch.class.getDeclaredField("isRunning");
+        isRunning.setAccessible(true);
+        await().until(() -> !isRunning.getBoolean(null));
 
         AtomicBoolean isEnded = new AtomicBoolean();
         try (var _ = TokenWatch.start(withdrawn, () -> isEnded.set(true), () -> {})) {
