@@ -1,11 +1,13 @@
 package io.synod.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -86,5 +88,15 @@ class SortedFilesTests {
         addAndReadBack(WriteSteps.SMALL, false, (file, _) -> {
             throw new FileSystemException(file.toString(), null, "Too many open files");
         });
+    }
+
+    @Test
+    void aFailedSyncFailsTheFileAndLeavesNoneOfItsValues() {
+        assertThatThrownBy(() -> addAndReadBack(WriteSteps.SMALL, false, (file, options) -> {
+            FileChannel closed = FileChannel.open(file, options);
+            closed.close();
+            return closed;
+        })).isInstanceOf(ClosedChannelException.class);
+        assertThat(store.resolve("sorted.forming")).doesNotExist();
     }
 }

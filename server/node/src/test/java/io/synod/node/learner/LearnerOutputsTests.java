@@ -1,17 +1,30 @@
 package io.synod.node.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import io.synod.learner.Learner;
+import io.synod.learner.output.Delivered;
+import io.synod.learner.output.LearnerRestored;
+import io.synod.learner.output.LearnerSnapshot;
+import io.synod.learner.output.LearnerStopped;
 import io.synod.learner.output.ReadIndex;
+import io.synod.learner.setup.SuspectLog;
+import io.synod.learner.state.LogState;
 import io.synod.logging.Logger;
 import io.synod.node.learner.log.DeliveredLog;
+import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.peer.CatchUpClient;
+import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.membership.Continuation;
@@ -34,5 +47,38 @@ class LearnerOutputsTests {
 
         assertThat(log.logId()).isEqualTo(RESTORED);
         assertThat(log.isOther(FORMER.toString(), new LogPosition(23, 0))).isTrue();
+    }
+
+    @Test
+    void deliveriesSkipsAndDoubtsReachTheLogTheStoreAndTheRecordOfErasures() {
+        Learner learner = mock();
+        when(learner.logId()).thenReturn(FORMER);
+        when(learner.logState()).thenReturn(LogState.empty());
+        LearnerStore store = mock();
+        KeptErasures record = mock();
+        MissingCheckpoints fetcher = mock();
+        DeliveredLog log = Logs.onStore(8, 1_000, store);
+        LearnerOutputs outputs = new LearnerOutputs(learner, log, store, mock(ServedCalls.class, RETURNS_MOCKS), record,
+                mock(), fetcher, mock());
+        Delivered first = Deliveries.of(1, 1, "value");
+        LearnerSnapshot snapshot = new LearnerSnapshot(5, RESTORED, Bytes.EMPTY);
+
+        outputs.accept(first);
+        verify(store).append(any(), eq(FORMER));
+        verify(record).delivered(FORMER, 1, first.batch());
+
+        when(learner.logId()).thenReturn(RESTORED);
+        outputs.accept(new LearnerRestored(snapshot));
+        assertThat(log.logId()).isEqualTo(RESTORED);
+        verify(store).restore(snapshot);
+        verify(record).skipped(RESTORED, 5, 0);
+        verify(fetcher).skipped();
+
+        outputs.accept(snapshot);
+        verify(store).snapshot(snapshot);
+
+        outputs.accept(new LearnerStopped(LearnerStopped.Reason.HASH_DIFFERS, 5, "it differs"));
+        assertThat(log.availability().stopped()).contains("it differs");
+        verify(store).suspect(new SuspectLog(LearnerStopped.Reason.HASH_DIFFERS, "it differs"));
     }
 }

@@ -499,4 +499,18 @@ class CheckpointStoreTests {
         CheckpointStore next = open();
         assertThatThrownBy(() -> read(next, next.all().getFirst())).isInstanceOf(IOException.class);
     }
+
+    @Test
+    void aRestoreMakesCopiesOfTheCheckpointsOfApplicationsAndKeepsTheDeletions() throws IOException {
+        Checkpoint ofApplication = put(open(), "app", 10, 1);
+        Checkpoint ofObject = put(open(), ObjectLayout.SNAPSHOTS + "seats", 10, 100);
+        put(open(), "gone", 10, 1);
+        open().delete("gone", 10);
+
+        CheckpointNotes.markAsCopies(directory);
+
+        assertThat(open().isCopy(ofApplication)).isTrue();
+        assertThat(open().isCopy(ofObject)).isFalse();
+        assertThat(open().deletions()).hasSize(1);
+    }
 }

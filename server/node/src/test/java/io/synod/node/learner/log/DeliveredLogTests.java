@@ -3,27 +3,38 @@ package io.synod.node.learner.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.output.ValueRun;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.MemoryLearnerStore;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.StorageId;
+import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.entry.LogEntry;
+import io.synod.protocol.membership.Continuation;
+import io.synod.protocol.stream.Labels;
+import io.synod.protocol.stream.StreamFilter;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,6 +42,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.mockito.InOrder;
 
 @Timeout(30)
 class DeliveredLogTests {
@@ -278,6 +290,76 @@ class DeliveredLogTests {
         assertThat(LogPosition.parse(new LogPosition(42, 7).toString())).isEqualTo(new LogPosition(42, 7));
         for (String bad : new String[] {"", ":", "0", "-1", "1:-1", "x", "1:x", "1:2:3", "99999999999999999999"}) {
             assertThat(LogPosition.parse(bad)).as(bad).isNull();
+        }
+    }
+
+    @Test
+    void theStoreNotesAnErasureBeforeItsInstanceAndBeforeASkipOverIt() {
+        LearnerStore store = mock();
+        DeliveredLog log = Logs.onStore(8, 1_000, store);
+        LearnerSnapshot snapshot = new LearnerSnapshot(5, new LogId(7), Bytes.EMPTY);
+
+        log.append(erasureAt(1));
+        log.restore(snapshot, 2);
+
+        InOrder order = inOrder(store);
+        order.verify(store).beginErasure(1, erasureAt(1).batch());
+        order.verify(store).append(any(), any());
+        order.verify(store).beginErasure(5, Bytes.EMPTY);
+        order.verify(store).restore(snapshot);
+        assertThat(log.firstKept()).isEqualTo(6);
+    }
+
+    private static Delivered erasureAt(long instance) {
+        LogEntry.Erasure erasure = new LogEntry.Erasure(Bytes.ofUtf8("ann"), LogPosition.atStartOf(instance));
+        return new Delivered(instance, new EntryWriter(0).erasure(erasure).take(), List.of());
+    }
+
+    @Test
+    void aPositionOfAFormerLogCountsOnlyAsFarAsThatLogWasTakenOver() {
+        LogId former = new LogId(7);
+        DeliveredLog log = Logs.continuing(new Continuation(former, 18));
+        log.nameLog(former);
+        assertThat(log.hasFormerName()).isTrue();
+        log.nameLog(new LogId(9));
+
+        assertThat(log.hasFormerName()).isFalse();
+        assertThat(log.isOther(former.toString(), new LogPosition(19, 0))).isFalse();
+        assertThat(log.isOther(former.toString(), new LogPosition(19, 1))).isTrue();
+        assertThat(log.isOther(log.logId().toString(), new LogPosition(19, 1))).isFalse();
+    }
+
+    @Test
+    void aFormerOwnerReadsNothingThatWasDeliveredAfterItsLastCheck() throws InterruptedException {
+        LogSources sources = mock();
+        DeliveredLog log = new DeliveredLog(8, 1_000, mock(), null, sources, Erasures::new);
+        ReadFence fence = new ReadFence(log, "billing", 3);
+        log.append(Deliveries.of(1));
+        fence.admit(1);
+        ProblemException fenced = ProblemException.conflict(ProblemType.FENCED, "the epoch has ended");
+        doThrow(fenced).when(sources).requireEpoch("billing", 3);
+        log.append(Deliveries.of(2));
+
+        fence.admit(1);
+        assertThat(fence.isOfConsumer()).isTrue();
+        assertThatThrownBy(fence::admitDelivered).isSameAs(fenced);
+    }
+
+    @Test
+    void aCachedReadThatMeetsDamageEndsAfterItsValuesSoThatNoRetryRepeatsThem() {
+        Bytes value = new Labels(List.of("ann"), Map.of()).attachTo(Bytes.ofUtf8("value"));
+        LearnerStore store = mock();
+        when(store.first()).thenReturn(1L);
+        when(store.stored()).thenReturn(2L);
+        when(store.read(1)).thenReturn(Deliveries.of(1, Deliveries.run(Deliveries.SESSION, 1, 0, value)));
+        when(store.read(2)).thenThrow(new RecordDamagedException(2, "a checksum differs", new IOException()));
+        DeliveredLog log = Logs.onStore(1_024, 1 << 20, store);
+
+        for (int reader = 0; reader < 2; reader++) {
+            List<Long> instances = new ArrayList<>();
+            assertThat(log.read(LogPosition.atStartOf(1), 9, 999, log.select(StreamFilter.of(List.of("ann"))),
+                    (instance, _, _, _, _) -> instances.add(instance))).isEqualTo(LogPosition.atStartOf(2));
+            assertThat(instances).containsExactly(1L);
         }
     }
 }

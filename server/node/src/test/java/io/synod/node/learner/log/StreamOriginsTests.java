@@ -123,4 +123,14 @@ class StreamOriginsTests {
         assertThat(isLost(reaching, "new", 4)).isTrue();
         assertThat(shorter.gap()).isNull();
     }
+
+    @Test
+    void t10AStreamThatOnlyTheFilterKnowsOutlastsARestart() {
+        for (long last : List.of(1L, 30L)) {
+            StreamOrigins origins = small();
+            origins.load(ByteBuffer.wrap(noted(small(), 1, 30).toBytes()), last);
+
+            assertThat(isLost(origins, "s-1", 2)).isTrue();
+        }
+    }
 }

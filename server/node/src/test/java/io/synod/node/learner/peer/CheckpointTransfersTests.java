@@ -2,6 +2,8 @@ package io.synod.node.learner.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.sun.net.httpserver.HttpServer;
 import io.synod.checkpoint.Checkpoint;
@@ -249,5 +251,24 @@ class CheckpointTransfersTests {
         }
 
         assertThat(peer.checkpoints().offers()).containsExactly(new Offer(1, skips, 0));
+    }
+
+    @Test
+    void anApplicationsCheckpointIsNotTakenWithoutAStateOfThisLog() throws Exception {
+        PeerSource other = mock();
+        when(other.snapshot(1)).thenReturn(state.snapshot(new LogId(7)), LearnerSnapshot.bare(1, LOG));
+        Offer books = new Offer(1, "books", 0);
+
+        assertThatThrownBy(() -> transfers.copy(other, LOG, books)).hasMessageContaining("another log");
+        assertThatThrownBy(() -> transfers.copy(other, LOG, books)).hasMessageContaining("no longer has");
+    }
+
+    @Test
+    void o6ADeletionIsListedAndIsNoOffer() throws Exception {
+        theirs.put("books", state.snapshot(LOG), new ByteArrayInputStream(SNAPSHOT));
+        theirs.delete("books", 1);
+
+        assertThat(peer.checkpoints().deletions()).hasSize(1).isEqualTo(theirs.deletions());
+        assertThat(peer.checkpoints().offers()).containsExactly(OFFER);
     }
 }

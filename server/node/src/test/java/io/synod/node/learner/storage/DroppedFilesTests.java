@@ -1,7 +1,11 @@
 package io.synod.node.learner.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
+import static org.mockito.Mockito.inOrder;
+import static org.mockito.Mockito.mockStatic;
 
+import io.synod.file.StoreFiles;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.protocol.InstanceRanges.Range;
 import java.io.IOException;
@@ -10,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mockito.InOrder;
 
 /** K13: no file that may have a last copy is deleted, until the store has its instances or an erasure comes. */
 class DroppedFilesTests {
@@ -84,5 +89,21 @@ class DroppedFilesTests {
         assertThat(dropped.isAnyAwaited()).isFalse();
         Files.createDirectory(data.resolve("remnant-1"));
         assertThat(dropped.isAnyAwaited()).isTrue();
+    }
+
+    @Test
+    void aFolderIsDurableBeforeItGetsItsName() throws Exception {
+        try (TableRig rig = new TableRig(data.resolve("store"));
+                var files = mockStatic(StoreFiles.class, CALLS_REAL_METHODS)) {
+            rig.appendFile(3);
+            rig.flip(rig.marker(2));
+            rig.table.upkeep().mend(new Range(2, 2));
+
+            Path partial = data.resolve("store/dropped.partial");
+            Path named = rig.table.droppedFiles().getFirst().path();
+            InOrder order = inOrder(StoreFiles.class);
+            order.verify(files, () -> StoreFiles.syncTree(partial));
+            order.verify(files, () -> StoreFiles.move(partial, named));
+        }
     }
 }

@@ -1,14 +1,21 @@
 package io.synod.node.learner.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.learner.output.Delivered;
+import io.synod.node.learner.record.RecordWindow;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges.Range;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.entry.EntryWriter;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.storage.StoreDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,5 +102,32 @@ class LogLoadingTests {
         assertThat(durable(left).last()).isEqualTo(4);
         assertThat(FileSearch.holding(rig.engine, rig.marker(5))).isEmpty();
         assertThat(FileSearch.holding(data, rig.marker(5))).isNotEmpty();
+    }
+
+    @Test
+    void aNewLogInheritsTheErasuresOfTheInstancesThatItCutsOff() throws IOException {
+        Bytes stream = Bytes.ofUtf8("ann");
+        Bytes batch = new EntryWriter(0).erasure(new LogEntry.Erasure(stream, LogPosition.atStartOf(7))).take();
+        RecordWindow window = new RecordWindow(7, 1, 1);
+        window.append(new Delivered(7, batch, List.of()), 0);
+        rig.commit(new LogChange.Appended(window, 7, StoreRig.LOG));
+        rig.restart();
+        Continuation former = new Continuation(StoreRig.LOG, 6);
+
+        var _ = LogLoading.truncated(data, opened, rig.table, rig.loaded, former);
+
+        assertThat(new KeptErasures(data, StoreRig.LOG, former, 6, 0).inherited(9))
+                .containsExactly(new LogEntry.Erasure(stream, LogPosition.atStartOf(7)));
+    }
+
+    @Test
+    void aNewLogCannotBeginBeforeTheOldestSnapshot() throws IOException {
+        cutAtASnapshot(3);
+        rig.restart();
+
+        assertThatThrownBy(
+                () -> LogLoading.truncated(data, opened, rig.table, rig.loaded, new Continuation(StoreRig.LOG, 2)))
+                .hasMessageContaining("goes back to instance 3");
+        assertThat(durable(rig.loaded).last()).isEqualTo(6);
     }
 }

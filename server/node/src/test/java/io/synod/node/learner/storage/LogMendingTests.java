@@ -390,4 +390,29 @@ class LogMendingTests {
         assertThat(FileSearch.holding(store, rig.marker(6))).containsExactly(file);
         rig.append(1);
     }
+
+    @Test
+    void aDeletedFileThatIsStillOpenIsSavedBeforeAMendingClosesTheEngine() throws Exception {
+        Path deleted = rig.appendFile(3);
+        rig.appendFile(3);
+        rig.requireRecords(1, 3);
+        Files.delete(deleted);
+        rig.flip(rig.marker(5));
+
+        rig.table.upkeep().mend(new Range(5, 5));
+
+        rig.restart();
+        rig.requireRecords(1, 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3})
+    void aDamagedRecordAtEitherEndOfItsFileLeavesTheEngine(long instance) throws Exception {
+        rig.appendFile(3);
+        rig.flip(rig.marker(instance));
+
+        rig.table.upkeep().mend(new Range(instance, instance));
+
+        assertThat(FileSearch.holding(rig.engine, rig.marker(instance))).isEmpty();
+    }
 }

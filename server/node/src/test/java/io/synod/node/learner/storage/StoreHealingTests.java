@@ -151,4 +151,21 @@ class StoreHealingTests {
         rig.restart();
         assertThat(rig.loaded.marks().firstEntry().getValue().timeMillis()).isEqualTo(7_000);
     }
+
+    @Test
+    void aCommitThatIsUnderWayDeletesNoInstanceThatIsPutBack() throws Exception {
+        handed.add(new LogChange.Replaced(TableRig.snapshot(4), TableRig.MARK));
+
+        assertThat(healing.fill(rig.instances(3, 4))).isTrue();
+        rig.requireRecords(3, 9);
+    }
+
+    @Test
+    void aSnapshotThatRetentionIsDroppingIsNotDamaged() throws Exception {
+        rig.commit(new LogChange.SnapshotDropped(4));
+        handed.add(new LogChange.SnapshotDropped(4));
+
+        var _ = healing.checkOtherFiles();
+        assertThat(healing.droppedSnapshots()).isZero();
+    }
 }

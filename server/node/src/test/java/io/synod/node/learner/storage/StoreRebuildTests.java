@@ -201,4 +201,13 @@ class StoreRebuildTests {
             assertThat(copy.read(7)).isNull();
         }
     }
+
+    @Test
+    void aRebuiltStoreKnowsWhereItsLogEnds() throws Exception {
+        Path data = killed();
+        loseManifest(data);
+        rebuild(data, 0, 0);
+
+        LostCommitsTests.requireRefusedWithout(11, data);
+    }
 }
