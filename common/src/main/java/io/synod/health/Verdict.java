@@ -1,5 +1,6 @@
 package io.synod.health;
 
+import io.synod.answer.Sickness.Cause;
 import io.synod.cluster.RetentionLimits;
 import io.synod.health.ServiceReport.Presence;
 import io.synod.protocol.RoleType;
@@ -55,7 +56,10 @@ public record Verdict(Level level, String title, String text) {
 
     /** Adds the sick members that a worse problem has left unnamed, and what to do about a sick leader. */
     private static String withSick(String text, ClusterReport now) {
-        List<ServiceReport> sick = now.services().stream().filter(one -> !one.sickness().text().isEmpty()).toList();
+        // A leader's slow line also starves the members that its quorum does without.
+        boolean isStarved = now.services().stream().anyMatch(one -> one.sickness().is(Cause.BACKLOG));
+        List<ServiceReport> sick = now.services().stream().filter(one -> !one.sickness().text().isEmpty()
+                && !(isStarved && (one.sickness().is(Cause.LAG) || one.sickness().is(Cause.VOTES)))).toList();
         String unnamed = list(sick.stream().filter(one -> !text.contains(one.name() + " ")).toList(),
                 one -> one.sickness().text());
         List<ServiceReport> fit = those(now, RoleType.PROPOSER, ServiceReport::isHealthy);
@@ -231,6 +235,9 @@ public record Verdict(Level level, String title, String text) {
      * caller handles the case in which the acceptors are full.
      */
     private static @Nullable String overload(ServiceReport leader, @Nullable ClusterReport before) {
+        if (leader.sickness().is(Cause.BACKLOG)) {
+            return leader.name() + " " + leader.sickness().text() + ".";
+        }
         ServiceReport earlier = before == null ? null : before.leader();
         long rejected = earlier != null && earlier.name().equals(leader.name())
                 ? leader.rejections() - earlier.rejections()

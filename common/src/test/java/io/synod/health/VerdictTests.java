@@ -58,7 +58,10 @@ class VerdictTests {
         set("proposer-0", "queuedValues", 6_000);
         assertThat(verdict()).startsWith("Overloaded.").endsWith(" acceptor-1 hears no leader.");
         setNode("proposer-0", "sickness/text", "leads, and lets values wait for 6 s");
-        assertThat(verdict()).endsWith("./synod members lead 1 moves the lead.");
+        setNode("proposer-0", "sickness/cause", "backlog");
+        setNode("acceptor-1", "sickness/cause", "votes");
+        assertThat(verdict()).isEqualTo("Overloaded. proposer-0 leads, and lets values wait for 6 s. If the leader's"
+                + " line or host is the slow one, ./synod members lead 1 moves the lead.");
     }
 
     @Test
