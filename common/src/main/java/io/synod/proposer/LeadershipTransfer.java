@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <table>
  * <caption>Stages</caption>
  * <tr><th>from</th><th>to</th><th>when</th></tr>
- * <tr><td>ASKING</td><td>DRAINING</td><td>a proposer answers that it is ready</td></tr>
+ * <tr><td>ASKING</td><td>DRAINING</td><td>a proposer answers that it is ready; a slow line skips this stage</td></tr>
  * <tr><td>DRAINING</td><td>TELLING</td><td>the instances in flight are decided, or take too long</td></tr>
  * <tr><td>TELLING</td><td>ASKING</td><td>the successor is not elected in time, and another proposer is left</td></tr>
  * </table>
@@ -40,6 +40,7 @@ final class LeadershipTransfer {
     private final long timeoutNanos;
     private final long repeatNanos;
     private final long begunNanos;
+    private final boolean isLineSlow;
     /** The id of the only proposer that was asked; -1 if several were. */
     private final int wanted;
 
@@ -57,7 +58,9 @@ final class LeadershipTransfer {
     private HandOverEnded failure;
 
     /** @param candidateIds the proposers that may succeed, at least one */
-    LeadershipTransfer(ProposerSettings settings, Election election, Iterable<Integer> candidateIds, long nowNanos) {
+    LeadershipTransfer(ProposerSettings settings, Election election, Iterable<Integer> candidateIds, boolean isLineSlow,
+            long nowNanos) {
+        this.isLineSlow = isLineSlow;
         this.layout = settings.layout();
         this.election = election;
         this.timeoutNanos = settings.timing().leaderTimeoutNanos();
@@ -74,7 +77,8 @@ final class LeadershipTransfer {
     private void enter(Stage next, long nowNanos) {
         stage = next;
         // Writers wait in the later stages, so those stages are shorter.
-        stageEndNanos = nowNanos + (next == Stage.ASKING ? timeoutNanos / 2 : timeoutNanos / 3);
+        stageEndNanos = nowNanos + (next == Stage.ASKING ? timeoutNanos / 2 : timeoutNanos / 3)
+                + (isLineSlow ? timeoutNanos : 0);
         sendNanos = next == Stage.DRAINING ? MonotonicTime.NO_DEADLINE : nowNanos;
         highestBefore = election.highestSeen();
         isElectionSeen = false;
@@ -96,7 +100,10 @@ final class LeadershipTransfer {
         } else if (stage == Stage.ASKING) {
             successor = from;
             readyNanos = answer.readyNanos();
-            enter(Stage.DRAINING, nowNanos);
+            // On a slow line, the answer would expire (rule H4) before the instances in flight are decided.
+            enter(isLineSlow ? Stage.TELLING : Stage.DRAINING, nowNanos);
+        } else if (isLineSlow) {
+            readyNanos = answer.readyNanos();
         }
     }
 

@@ -97,7 +97,7 @@ final class LeadershipTransferPolicy {
 
     /** Begins to hand over to one proposer. Returns null if that has begun, and otherwise the result. */
     @Nullable
-    HandOverEnded handOver(int id, State state, long nowNanos) {
+    HandOverEnded handOver(int id, State state, boolean isLineSlow, long nowNanos) {
         if (state != State.LEADER) {
             return new HandOverEnded(Result.NOT_LEADER, settings.id());
         } else if (transfer != null) {
@@ -109,7 +109,7 @@ final class LeadershipTransferPolicy {
         } else if (level < Levels.BOUND) {
             return new HandOverEnded(Result.OLD_LEVEL, settings.id());
         }
-        transfer = new LeadershipTransfer(settings, election, List.of(id), nowNanos);
+        transfer = new LeadershipTransfer(settings, election, List.of(id), isLineSlow, nowNanos);
         return null;
     }
 
@@ -122,7 +122,7 @@ final class LeadershipTransferPolicy {
             }
         }
         if (transfer == null && level >= Levels.BOUND && !others.isEmpty()) {
-            transfer = new LeadershipTransfer(settings, election, others, nowNanos);
+            transfer = new LeadershipTransfer(settings, election, others, false, nowNanos);
         }
     }
 

@@ -638,7 +638,8 @@ public class Proposer implements Role {
      *     Otherwise why no hand-over is needed or possible
      */
     public @Nullable HandOverEnded handOver(int successorId, long nowNanos) {
-        return transferPolicy.handOver(successorId, state, nowNanos);
+        boolean isLineSlow = pipeline.isSlowerThan(settings.timing().leaderTimeoutNanos() / 3);
+        return transferPolicy.handOver(successorId, state, isLineSlow, nowNanos);
     }
 
     @Override

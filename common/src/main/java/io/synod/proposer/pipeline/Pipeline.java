@@ -87,6 +87,11 @@ public final class Pipeline {
         return Math.max(datagramShare, bytes);
     }
 
+    /** Returns whether the links to every phase-2 quorum have a round trip that may exceed a time. */
+    public boolean isSlowerThan(long nanos) {
+        return ofQuorum(link -> link.timeoutNanos() > nanos ? 0 : 1) == 0;
+    }
+
     /** Returns the highest limit that the links to a phase-2 quorum of acceptors all allow. */
     private int ofQuorum(ToIntFunction<LinkState> limit) {
         for (int i = 0; i < limitsOfLinks.length; i++) {

@@ -12,6 +12,7 @@ import io.synod.protocol.NodeType;
 import io.synod.role.Output;
 import io.synod.simulation.CalmOptions;
 import io.synod.simulation.node.Roles;
+import io.synod.simulation.option.NetworkOptions;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.Host;
@@ -143,6 +144,20 @@ class HandOverTests {
 
         assertThat(busy.write(50)).isLessThan(PAUSE_NANOS_MAX);
         assertThat(busy.cluster.leader()).isEqualTo(wanted);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOperatorMovesALeaderWhoseRoundTripTakesMostOfALeaderTimeout(boolean replicas) {
+        NetworkOptions slow = new NetworkOptions(115 * MILLIS, 0, 0, 0, 0, MILLIS, 0, 0);
+        Busy busy = new Busy(CalmOptions.ofClients(replicas ? REPLICAS : SERVICES, slow, 4));
+        busy.write(8_000);
+        Host wanted = busy.follower(1);
+
+        busy.cluster.handOvers().move(busy.cluster.leader(), wanted.id());
+
+        busy.write(1_200);
+        assertThat(busy.ended).containsExactly(new HandOverEnded(Result.LEADS, wanted.id()));
     }
 
     @Test
