@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,7 +99,9 @@ class FileMendingTests {
         assertThat(files).filteredOn(Files::exists).containsExactly(files.getLast());
 
         assertThat(mending.mendAfter("an error")).isTrue();
+        RocksEngine failed = engine.use("is not open", open -> open);
         assertThat(mending.mendAfter("an error")).isFalse();
+        engine.run("is not open", open -> assertThat(open).as("only a reopening clears the error").isNotSameAs(failed));
     }
 
     @Test
@@ -107,5 +110,23 @@ class FileMendingTests {
 
         assertThatIOException().isThrownBy(() -> mending.mend(family, 1, 4)).withMessageContaining("bytes free");
         assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void aFileBeyondTheBytesOfOneRoundIsMendedInTheNext() throws Exception {
+        byte[] megabyte = new byte[1 << 20];
+        new SplittableRandom(1).nextBytes(megabyte);
+        List<Path> all = engine.use("cannot add a file", open -> {
+            open.purge().add(open.family(1), new Range(5, 260), _ -> megabyte);
+            open.purge().add(open.family(1), new Range(261, 261), _ -> megabyte);
+            return ListedFile.of(open, 1).stream().map(ListedFile::path).toList();
+        });
+        for (Path file : all) {
+            Files.writeString(file, "damage", StandardOpenOption.WRITE);
+        }
+
+        assertThat(mending.mend(family, 1, 261)).isTrue();
+
+        assertThat(all).noneMatch(Files::exists);
     }
 }

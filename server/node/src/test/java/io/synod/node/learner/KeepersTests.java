@@ -98,6 +98,18 @@ class KeepersTests {
         assertThat(restart(settings).allowCut(4)).isEqualTo(2);
     }
 
+    @Test
+    void droppedInstancesWithoutStoredOriginsAreAGap() {
+        DeliveredLog restarted = mock();
+        StreamOrigins origins = new StreamOrigins();
+        when(restarted.origins()).thenReturn(origins);
+        when(restarted.first()).thenReturn(3L);
+
+        var _ = new OriginKeeper(restarted, mock(), maintenance, Scheduler.SYSTEM);
+
+        assertThat(origins.gap()).isEqualTo(new StreamOrigins.Gap(1, 2));
+    }
+
     private OriginKeeper restart(LearnerServiceSettings settings) {
         DeliveredLog restarted = mock(DeliveredLog.class, delegatesTo(log));
         doReturn(new StreamOrigins()).when(restarted).origins();

@@ -3,13 +3,15 @@ package io.synod.node.learner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.RETURNS_MOCKS;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
+import io.synod.learner.output.LearnerNotice;
 import io.synod.learner.output.LearnerRestored;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.output.LearnerStopped;
@@ -35,12 +37,14 @@ class LearnerOutputsTests {
     private static final LogId FORMER = new LogId(7);
     private static final LogId RESTORED = new LogId(9);
 
+    private final ServedCalls calls = mock(ServedCalls.class, RETURNS_DEEP_STUBS);
+
     @Test
     void aReadIndexOfANewLogEndsThePositionsThatTheLogHasNotTakenOver() {
         DeliveredLog log = Logs.continuing(new Continuation(FORMER, 18));
         log.nameLog(FORMER);
         LearnerOutputs outputs = new LearnerOutputs(mock(Learner.class), log, mock(LearnerStore.class),
-                mock(ServedCalls.class, RETURNS_MOCKS), mock(KeptErasures.class),
+                calls, mock(KeptErasures.class),
                 mock(CatchUpClient.class), null, mock(Logger.class));
 
         outputs.accept(new ReadIndex(1, RESTORED, 18));
@@ -58,8 +62,7 @@ class LearnerOutputsTests {
         KeptErasures record = mock();
         MissingCheckpoints fetcher = mock();
         DeliveredLog log = Logs.onStore(8, 1_000, store);
-        LearnerOutputs outputs = new LearnerOutputs(learner, log, store, mock(ServedCalls.class, RETURNS_MOCKS), record,
-                mock(), fetcher, mock());
+        LearnerOutputs outputs = new LearnerOutputs(learner, log, store, calls, record, mock(), fetcher, mock());
         Delivered first = Deliveries.of(1, 1, "value");
         LearnerSnapshot snapshot = new LearnerSnapshot(5, RESTORED, Bytes.EMPTY);
 
@@ -73,12 +76,36 @@ class LearnerOutputsTests {
         verify(store).restore(snapshot);
         verify(record).skipped(RESTORED, 5, 0);
         verify(fetcher).skipped();
+        verify(calls.retention(), times(2)).onDelivered();
 
         outputs.accept(snapshot);
         verify(store).snapshot(snapshot);
 
         outputs.accept(new LearnerStopped(LearnerStopped.Reason.HASH_DIFFERS, 5, "it differs"));
         assertThat(log.availability().stopped()).contains("it differs");
+        verify(calls.readIndexes()).end("it differs");
         verify(store).suspect(new SuspectLog(LearnerStopped.Reason.HASH_DIFFERS, "it differs"));
+    }
+
+    @Test
+    void noticesReachRetentionAndKeepReadersFromAStaleLog() {
+        DeliveredLog log = Logs.inMemory(2, 1);
+        Learner learner = mock();
+        when(learner.logId()).thenReturn(RESTORED);
+        LearnerOutputs outputs = new LearnerOutputs(learner, log, mock(), calls, mock(), mock(), null, mock());
+
+        outputs.accept(mock(LearnerNotice.Registered.class));
+        outputs.accept(new LearnerNotice.CaughtUp(5));
+        outputs.accept(new LearnerNotice.ContactChanged("cut off"));
+        outputs.accept(new LearnerNotice.MembershipChanged("removed"));
+        assertThat(log.logId()).isEqualTo(RESTORED);
+        verify(calls.retention()).onCaughtUp(5);
+        verify(calls.readIndexes()).refuse("removed");
+        assertThat(log.availability().paused()).isEqualTo("cut off");
+        assertThat(log.availability().stopped()).isEqualTo("removed");
+
+        outputs.accept(new LearnerNotice.ContactChanged(null));
+        outputs.accept(new LearnerNotice.MembershipChanged(null));
+        assertThat(log.availability().halted()).isNull();
     }
 }

@@ -1,6 +1,7 @@
 package io.synod.node.learner.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
@@ -10,7 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,5 +85,56 @@ class IndexTableTests {
             from = candidates.end();
         }
         return met;
+    }
+
+    @Test
+    void entriesAndCopiesAreFoundInEachSegmentUntilItIsDropped() throws IOException {
+        Bytes ann = Bytes.ofUtf8("ann");
+        try (IndexEngine engine = RocksIndexEngine.open(directory)) {
+            IndexTable table = new IndexTable(engine);
+            for (long first = 10; first <= 30; first += 10) {
+                table.beginSegment(first);
+                table.add(new StreamEnd(first == 30 ? Bytes.ofUtf8("bob") : ann, first, 0, 0));
+                table.addUndelivered(ann, first + 5);
+            }
+            table.addDamaged(37);
+            var progress = new IndexTable.Progress(new LogId(7), 10, new IndexTable.Totals(40, 1, 2), 3, 11);
+            table.commit(progress);
+            assertThat(table.progress()).isEqualTo(progress);
+            assertThat(List.of(39L, 36L, 34L, 24L, 19L)).map(at -> table.lastCopyUpTo(ann, at))
+                    .containsExactly(37L, 35L, 25L, 20L, 15L);
+
+            table.dropBefore(29);
+
+            for (IndexTable cut : List.of(table, new IndexTable(engine))) {
+                assertThat(List.of(19L, 20L)).filteredOn(cut::beginsAfter).containsExactly(19L);
+                assertThat(cut.coveredFrom(10)).isEqualTo(20);
+                List<String> entries = new ArrayList<>();
+                assertThat(cut.forEachEntryIn(20, 30, (name, at) -> entries.add(name.utf8() + at))).isTrue();
+                assertThat(entries).containsExactly("ann20", "bob30");
+                assertThat(cut.forEachEntryIn(19, 30, (_, _) -> {})).isFalse();
+                assertThat(cut.forEachEntryIn(37, 39, (_, _) -> {})).isFalse();
+            }
+            assertThat(table.forEachEntryIn(20, 30,
+                    (_, _) -> assertThatCode(() -> table.dropBefore(30)).doesNotThrowAnyException())).isFalse();
+        }
+    }
+
+    @Test
+    void aPrefixWithTooManyEntriesRulesOutNoInstanceOfItsSegment() throws IOException {
+        StreamFilter filter = StreamFilter.of(List.of("s*"));
+        try (IndexEngine engine = RocksIndexEngine.open(directory)) {
+            IndexTable table = new IndexTable(engine);
+            table.beginSegment(1);
+            for (int stream = 0; stream <= 20_000; stream++) {
+                table.add(new StreamEnd(Bytes.ofUtf8("s" + stream), 5, 0, 0));
+            }
+            table.beginSegment(10);
+            engine.commit();
+
+            assertThat(table.lastUpTo(filter, 12)).isEqualTo(9);
+            assertThat(table.candidates(filter, 2, 12))
+                    .isEqualTo(new IndexTable.Candidates(2, 3, new TreeSet<>(List.of(2L))));
+        }
     }
 }

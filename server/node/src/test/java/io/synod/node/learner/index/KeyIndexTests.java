@@ -136,4 +136,19 @@ class KeyIndexTests {
 
         assertThat(findAll(TINY)).containsKey(key(2)).doesNotContainKey(key(1));
     }
+
+    @Test
+    void aKeyThatWaitsForItsTurnIsFoundAndCountedTwiceAlsoAfterARestart() throws IOException {
+        try (IndexEngine engine = IndexEngine.Opener.ROCKS.open(directory)) {
+            KeyTable table = new KeyTable(engine, LOG, 2, true);
+            table.turnOver(1, 24, 1);
+            table.add(deliver(addKeyed(new EntryWriter(64), 2)));
+            table.add(deliver(addKeyed(new EntryWriter(64), 1)));
+            table.commit(4);
+
+            KeyTable again = new KeyTable(engine, LOG, 9, false);
+            assertThat(List.of(again.cutAt, again.uses(), again.next())).containsExactly(2L, 3L, 4L);
+            assertThat(again.find(key(2))).isEqualTo(new KeyTable.Place(3, 1, 2, 0, 1));
+        }
+    }
 }

@@ -13,6 +13,8 @@ import io.synod.node.learner.log.Logs;
 import io.synod.protocol.LogId;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,5 +50,28 @@ class LogFollowerTests {
         assertThat(step.getValue().getAsLong()).as("while instances come").isEqualTo(REST.toNanos());
         result = LogFollower.Step.HINDERED;
         assertThat(step.getValue().getAsLong()).as("after a read has failed").isEqualTo(REST.toNanos());
+    }
+
+    @Test
+    void aTableThatFailsInAStepOrAQuestionIsDeleted(@TempDir Path directory) throws IOException {
+        DeliveredLog log = Logs.inMemory(8, 1 << 20);
+        log.nameLog(new LogId(7));
+        Scheduler scheduler = mock();
+        ArgumentCaptor<LongSupplier> step = ArgumentCaptor.captor();
+        when(scheduler.newTask(any(), step.capture())).then(_ -> mock(ScheduledThread.class));
+        LogFollower.Use<String, LogFollower.Step> use = mock();
+        IOException damage = new IOException("a bit flipped");
+        when(use.apply("")).thenThrow(damage).thenReturn(result).thenThrow(damage).thenReturn(result);
+        Path table = directory.resolve("t");
+        var kind = new LogFollower.Kind<String>("table", REST, REST, _ -> "", use);
+        var follower = new LogFollower<>(kind, log, table, _ -> mock(IndexEngine.class), scheduler);
+
+        for (Runnable failure : List.<Runnable>of(() -> assertThat(step.getValue().getAsLong()).isZero(),
+                () -> assertThat(follower.ask(LogFollower.Step.BEHIND, use)).isEqualTo(LogFollower.Step.BEHIND))) {
+            Files.createDirectory(table);
+            failure.run();
+            var _ = step.getValue().getAsLong();
+            assertThat(table).doesNotExist();
+        }
     }
 }

@@ -25,14 +25,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.RocksDB;
 
 /** The cache of streams and both indexes change nothing about what a read returns. */
@@ -190,5 +194,19 @@ class StreamReadsTests {
         recent.add(3, List.of());
 
         assertThat(recent.candidates(StreamFilter.of(List.of("ann")), 1).firstFrom(2)).isEqualTo(2);
+    }
+
+    /** The smaller ring wraps, and the larger one has a chain that is too long to follow. */
+    @ParameterizedTest
+    @CsvSource({"16, 585", "1024, 89"})
+    void theRingCoversOnlyTheInstancesOfWhichItMissesNoEntry(int entries, long covered) {
+        RecentStreams recent = new RecentStreams(Logs.inMemory(entries, Long.MAX_VALUE), 1);
+        LongStream.rangeClosed(1, 600).forEach(at -> recent.add(at, List.of(Bytes.ofUtf8(at % 2 == 0 ? "a" : "b"))));
+
+        var even = new TreeSet<>(LongStream.rangeClosed(covered, 600).filter(at -> at % 2 == 0).boxed().toList());
+        for (long from : List.of(1L, covered + 1)) {
+            assertThat(recent.candidates(StreamFilter.of(List.of("a")), from))
+                    .isEqualTo(new IndexTable.Candidates(Math.max(from, covered), 601, even));
+        }
     }
 }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.StreamFilter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,5 +79,17 @@ class FollowerIndexTests {
             }
         });
         return fitting;
+    }
+
+    @Test
+    void aFollowerOfAnObjectIsListedAndIsConcernedByItsValues() {
+        index.add(7, new Interest(null, null, false, Long.MAX_VALUE, "seats"));
+        index.accept(3, 0, anySession(), 1, Bytes.wrap(Arrays.copyOf(ObjectLayout.head("seats", false), 100)));
+
+        List<Integer> given = new ArrayList<>();
+        index.takeConcerned((follower, _, _) -> given.add(follower));
+        index.forEach(given::add);
+        assertThat(given).containsExactly(7, 7);
+        assertThat(index.isEmpty()).isFalse();
     }
 }

@@ -2,10 +2,15 @@ package io.synod.node.learner.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.synod.learner.output.Delivered;
+import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.log.StreamOrigins.Gap;
+import io.synod.node.learner.storage.LearnerStore;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.StreamFilter;
 import java.nio.ByteBuffer;
@@ -13,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** In these logs, the instance N has the only value of the stream s-N. */
 class StreamOriginsTests {
@@ -132,5 +139,30 @@ class StreamOriginsTests {
 
             assertThat(isLost(origins, "s-1", 2)).isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 2"})
+    void aFullTableTakesADeliveryOnlyIfTheStoreKeepsNothing(long firstStored, long noted) {
+        LearnerStore store = mock();
+        DeliveredLog log = Logs.onStore(2, 1_000, store);
+        log.append(instance(1));
+        for (int stream = 0; log.origins().hasRoom(); stream++) {
+            log.origins().add(Bytes.ofUtf8("other-" + stream), 1);
+        }
+        when(store.stored()).thenReturn(1L);
+        when(store.first()).thenReturn(firstStored);
+
+        log.append(instance(2));
+
+        assertThat(log.origins().through()).isEqualTo(noted);
+    }
+
+    @Test
+    void t10ALogThatSkipsToASnapshotHasAGapOfJustTheSkippedInstances() {
+        DeliveredLog log = Logs.inMemory(2, 1_000);
+        log.append(instance(1));
+        log.restore(new LearnerSnapshot(5, LogId.UNKNOWN, Bytes.EMPTY), 0);
+        assertThat(log.origins().gap()).isEqualTo(new Gap(2, 5));
     }
 }

@@ -59,6 +59,7 @@ class PeerFactsTests {
 
     private final DeliveredLog log = Logs.inMemory(8, 1 << 20);
     private final KeptErasures record = mock();
+    private volatile RetentionLimits limits = RetentionLimits.DEFAULTS;
     private HttpServer server;
     private PeerSource peer;
 
@@ -70,7 +71,7 @@ class PeerFactsTests {
         PeerMembership membership = new PeerMembership(() -> Memberships.configured(LOG,
                 Membership.configured(Levels.OLDEST, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1)),
                 Levels.OWN);
-        PeerServer served = new PeerServer(log, mock(), null, seals, membership, () -> RetentionLimits.DEFAULTS, 0);
+        PeerServer served = new PeerServer(log, mock(), null, seals, membership, () -> limits, 0);
         LearnerPart learner = mock(LearnerPart.class, RETURNS_DEEP_STUBS);
         when(learner.calls().peerServer()).thenReturn(served);
         when(learner.held().holding()).thenReturn(HOLDING);
@@ -134,5 +135,13 @@ class PeerFactsTests {
         assertThatIOException().isThrownBy(() -> peer.stored(LOG));
         assertThatIOException().isThrownBy(() -> peer.forEachErasure(LOG, GAP, _ -> {}));
         assertThatIOException().isThrownBy(() -> peer.records(LOG, new Range(1, 1), 100));
+    }
+
+    @Test
+    void anEarlierVersionHoldsTheLogAfterItsSnapshotsAndHasADiskOnlyIfItHasLimits() throws IOException {
+        assertThat(peer.holdingOfEarlierVersion(List.of(4L, 8L)))
+                .isEqualTo(Holding.onDisk(5, 9, InstanceRanges.NONE, limits.toRetention()));
+        limits = RetentionLimits.NONE;
+        assertThat(peer.holdingOfEarlierVersion(List.of(4L, 8L))).isEqualTo(Holding.inMemory(5, 9));
     }
 }

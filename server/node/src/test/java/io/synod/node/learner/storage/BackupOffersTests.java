@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockStatic;
@@ -22,6 +23,8 @@ import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.StoreDirectory;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -110,6 +113,7 @@ class BackupOffersTests {
         Path file = Files.setLastModifiedTime(StoreRig.file(copies.directory(), ".sst"), FileTime.fromMillis(10_000));
         assertThat(isChosenForTheNextCheck(file)).isTrue();
         assertThat(isChosenForTheNextCheck(file)).isFalse();
+        var _ = backups.take("another", false);
         TableRig.flip(file, Files.size(file) / 2, 0);
         Files.setLastModifiedTime(file, FileTime.fromMillis(10_000));
 
@@ -148,5 +152,36 @@ class BackupOffersTests {
         InOrder order = inOrder(inspection);
         order.verify(inspection).checkAll();
         order.verify(inspection).awaitHealing();
+    }
+
+    @Test
+    void aFailedCopyIsDeletedBeforeTheStoreIsCheckedAndBeforeTheRefusal() throws Exception {
+        var _ = backups.take("one", false);
+        Path file = backups.file("one", "store/" + StoreDirectory.IDENTITY);
+        doAnswer(_ -> assertThat(file).doesNotExist()).when(inspection).checkAll();
+        try (var check = mockStatic(CopyCheck.class)) {
+            check.when(() -> CopyCheck.read(any(), any(), any())).thenThrow(new IOException("a bit flipped"));
+
+            assertThatThrownBy(() -> backups.take("one", false)).hasMessageContaining("a bit flipped");
+            assertThat(file).doesNotExist();
+        }
+    }
+
+    @Test
+    void onlyALargeCopyWithoutANameGoesUnchecked() throws Exception {
+        try (var check = mockStatic(CopyCheck.class)) {
+            check.when(() -> CopyCheck.read(any(), any(), any())).thenThrow(new IOException("a bit flipped"));
+            check.when(() -> CopyCheck.holesIn(any())).thenReturn(InstanceRanges.NONE);
+            assertThatThrownBy(() -> backups.take("", false)).hasMessageContaining("a bit flipped");
+
+            doAnswer(call -> {
+                try (var sparse = new RandomAccessFile(call.<Path>getArgument(0).resolve("large").toFile(), "rw")) {
+                    sparse.setLength(Backups.UNNAMED_READ_BYTES_MAX);
+                }
+                return null;
+            }).when(checkpoints).linkForBackup(any(), anyLong());
+            assertThat(backups.take("", false).files()).isNotEmpty();
+            assertThatThrownBy(() -> backups.take("one", false)).hasMessageContaining("a bit flipped");
+        }
     }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.InOrder;
@@ -104,6 +105,30 @@ class DroppedFilesTests {
             InOrder order = inOrder(StoreFiles.class);
             order.verify(files, () -> StoreFiles.syncTree(partial));
             order.verify(files, () -> StoreFiles.move(partial, named));
+        }
+    }
+
+    @Test
+    void aRemnantHasTheFormerStateAndTheFilesOfItsFolderOfTheEngineAndOfOtherRemnants() throws Exception {
+        try (TableRig rig = new TableRig(data.resolve("store"))) {
+            List<Path> files = List.of(rig.appendFile(3), rig.appendFile(3), rig.appendFile(3));
+            byte[] sound = Files.readAllBytes(files.getFirst());
+            rig.flip(rig.marker(2));
+            rig.flip(rig.marker(5));
+            rig.table.upkeep().mend(new Range(2, 5));
+            assertThat(rig.table.droppedFiles().getFirst().path().resolve("engine"))
+                    .isDirectoryContaining("glob:**.sst");
+            Path other = Files.createDirectories(data.resolve("remnant-1/store/engine"));
+            Files.writeString(other.resolve("000001.sst"), "only there");
+
+            Files.write(files.getFirst(), sound);
+            rig.restart();
+
+            Path remnant = StoreCopies.remnantsIn(data).stream().filter(one -> !other.startsWith(one)).findAny()
+                    .orElseThrow();
+            assertThat(List.of(rig.marker(2), rig.marker(8), "only there"))
+                    .allSatisfy(text -> assertThat(FileSearch.holding(remnant, text)).isNotEmpty());
+            assertThat(remnant.resolve("store/engine").resolve(files.get(1).getFileName())).isNotEmptyFile();
         }
     }
 }
