@@ -73,7 +73,7 @@ public final class CheckpointExchange {
 
     /**
      * Asks for the newest checkpoints of some names that any peer has at present. An {@link ExchangeEffect.Answer}
-     * follows when the learner has them, or when the peers that may have them have failed.
+     * follows when the learner has them, or when the peers that may have them have failed or are late.
      *
      * @param id any number that the caller chooses; the answer carries the same number
      */
@@ -210,8 +210,11 @@ public final class CheckpointExchange {
 
     /** Answers a demand if nothing more can be done for it, and returns whether it did. */
     private boolean answer(Demand demand, Map<String, Choice> wanted, long nowNanos) {
-        if (demand.names.stream().anyMatch(wanted::containsKey)
-                || !peers.stream().allMatch(peer -> peer.wasTried(demand.survey, nowNanos))) {
+        boolean wasAnyPrompt = peers.stream().anyMatch(peer -> peer.wasPrompt(demand.survey));
+        // A learner without a log asks only on demand, so what it remembers of a peer may be old.
+        boolean awaitsNone = peers.stream().allMatch(peer -> peer.wasTried(demand.survey, nowNanos)
+                || own.log().isKnown() && peer.isPassedOver(wasAnyPrompt));
+        if (!awaitsNone || demand.names.stream().anyMatch(wanted::containsKey)) {
             return false;
         }
         effects.add(new ExchangeEffect.Answer(demand.id, doubt(demand, nowNanos)));
@@ -226,8 +229,9 @@ public final class CheckpointExchange {
             if (peer.isAhead(nowNanos)) {
                 return "this learner has not yet heard what " + peer.address() + " knows: " + problem;
             }
-            if (!unreachable.isEmpty() && problem != null) {
-                return peer.address() + " may have the checkpoint, and does not say: " + problem;
+            if (!unreachable.isEmpty() && (problem != null || !peer.wasTried(demand.survey, nowNanos))) {
+                return peer.address() + " may have the checkpoint, and does not say: "
+                        + (problem == null ? "it is late" : problem);
             }
             if (peer.offers().stream().anyMatch(offer -> isLacked(offer) && (unreachable.contains(offer.name())
                     || offer.name().startsWith(ObjectLayout.SKIPS) && demand.names.contains(offer.name())))) {

@@ -24,6 +24,9 @@ final class ExchangePeer {
     static final long INTERVAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
     /** Nothing waits longer than this for a peer, because a dead learner must not stop a copy or a change. */
     static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
+    /** A demand waits only this long for a peer, if another peer has given its list within that time. */
+    static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
     /** A restart of the peer takes less time than this, and is not worth a warning. */
@@ -51,6 +54,10 @@ final class ExchangePeer {
     private boolean isAhead;
     private boolean isWarnedOf;
 
+    /** Whether the open question, and whether the last question that has ended, has outlasted the grace. */
+    private boolean isLate;
+    private boolean wasLate;
+
     ExchangePeer(String address) {
         this.address = address;
     }
@@ -65,6 +72,7 @@ final class ExchangePeer {
 
     /** Returns whether the peer is to be asked now, and if so, records the question. */
     boolean ask(long survey, long nowNanos) {
+        isLate = isAsked && nowNanos - askedNanos >= GRACE_NANOS;
         long afterProblem = isGivenUp(nowNanos) ? INTERVAL_NANOS : RETRY_NANOS;
         long pauseNanos = problem == null ? intervalNanos : afterProblem;
         if (isAsked || askedSurvey == survey && nowNanos - askedNanos < pauseNanos) {
@@ -96,6 +104,8 @@ final class ExchangePeer {
     /** Ends the question. */
     void end(@Nullable String why, boolean ahead) {
         isAsked = false;
+        wasLate = isLate;
+        isLate = false;
         endedSurvey = askedSurvey;
         problem = why;
         isAhead = ahead;
@@ -130,6 +140,19 @@ final class ExchangePeer {
     /** Returns whether the peer has had one chance to answer in a survey or a later one. */
     boolean wasTried(long survey, long nowNanos) {
         return endedSurvey >= survey || hangs(nowNanos);
+    }
+
+    /** Returns whether the peer has given its list in a survey or a later one, and within the grace. */
+    boolean wasPrompt(long survey) {
+        return endedSurvey >= survey && problem == null && !wasLate;
+    }
+
+    /**
+     * Returns whether a demand goes on without this peer. Each question to a dead host takes a whole timeout, and a
+     * copy that starts makes several demands in a row. A peer that refuses at once costs no time, and is always tried.
+     */
+    boolean isPassedOver(boolean wasAnotherPrompt) {
+        return wasLate && problem != null || isLate && wasAnotherPrompt;
     }
 
     /** Returns whether the peer has given its list in a survey, or has failed for so long that it counts as down. */

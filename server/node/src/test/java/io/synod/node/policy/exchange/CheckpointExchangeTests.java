@@ -1,5 +1,6 @@
 package io.synod.node.policy.exchange;
 
+import static io.synod.node.policy.exchange.ExchangePeer.GRACE_NANOS;
 import static io.synod.node.policy.exchange.ExchangePeer.INTERVAL_NANOS;
 import static io.synod.node.policy.exchange.ExchangePeer.RETRY_NANOS;
 import static io.synod.node.policy.exchange.ExchangePeer.TIMEOUT_NANOS;
@@ -285,5 +286,52 @@ class CheckpointExchangeTests {
         exchange.onFetched(copy("a", 60, SKIPS), "it is damaged", nowNanos);
 
         assertThat(after(0)).contains(new ExchangeEffect.Answer(1, "a has the checkpoint, and does not give it"));
+    }
+
+    @Test
+    void noDemandWaitsAgainForAPeerThatHasTimedOutUntilThatPeerIsBack() {
+        members = List.of("b");
+        after(0);
+        after(TIMEOUT_NANOS);
+        exchange.onNoList("b", "timed out", false);
+        exchange.demand(1, List.of(SEATS));
+        assertThat(after(0)).containsExactly(new Ask("b"), new Answer(1, null));
+
+        exchange.onNoList("b", "refused", false);
+        exchange.demand(2, List.of(SEATS));
+        assertThat(after(0)).as("a peer that refuses at once may have just started").containsExactly(new Ask("b"));
+    }
+
+    @Test
+    void aDemandGivesALatePeerOnlyAGraceAndKeepsTheDoubt() {
+        first = 500;
+        settle();
+        exchange.demand(1, List.of(SEATS));
+        asksBoth(0);
+        lists("a");
+        assertThat(after(GRACE_NANOS - 1)).isEmpty();
+        assertThat(after(1))
+                .containsExactly(new Answer(1, "b may have the checkpoint, and does not say: it is late"));
+    }
+
+    @Test
+    void aDemandWaitsForEachPeerWhileAllAreSlow() {
+        settle();
+        exchange.demand(1, List.of(SEATS));
+        asksBoth(0);
+        assertThat(after(GRACE_NANOS)).isEmpty();
+        lists("a");
+        assertThat(after(0)).isEmpty();
+    }
+
+    @Test
+    void m22APeerThatHasTimedOutIsWaitedForAgainAfterAChange() {
+        asksBoth(0);
+        lists("a");
+        after(TIMEOUT_NANOS);
+        exchange.onNoList("b", "timed out", false);
+        membership = 3;
+        members = List.of("b");
+        assertThat(after(0)).containsExactly(new Ask("b"));
     }
 }
