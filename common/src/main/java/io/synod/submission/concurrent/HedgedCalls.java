@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +108,7 @@ public final class HedgedCalls {
      * exception of a call is thrown here.
      *
      * @param graceNanos {@link Long#MAX_VALUE} to call every node, and to wait for each
-     * @return an outcome for each node, in the order of the nodes
+     * @return an outcome for each node, the quickest first, so that a caller with a choice avoids a slow node
      */
     public <N, R> List<Outcome<N, R>> all(List<? extends N> nodes, Call<N, R> call, long graceNanos)
             throws InterruptedException {
@@ -129,8 +130,9 @@ public final class HedgedCalls {
         }
         race.awaitEnd(waitsForAll ? Long.MAX_VALUE : graceNanos + 2 * (scheduler.nanoTime() - begunNanos));
         List<Outcome<N, R>> ended = race.outcomes();
-        return nodes.stream().map(node -> ended.stream().filter(one -> one.node().equals(node)).findFirst()
-                .orElseGet(() -> new Late<>(node))).toList();
+        Stream<? extends N> silent = nodes.stream().filter(node -> ended.stream().map(Outcome::node)
+                .noneMatch(node::equals));
+        return Stream.concat(ended.stream(), silent.<Outcome<N, R>>map(Late::new)).toList();
     }
 
     private static <N, R> Outcome<N, R> outcomeOf(N node, Call<N, R> call) throws InterruptedException {

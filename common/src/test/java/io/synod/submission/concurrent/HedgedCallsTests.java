@@ -82,10 +82,10 @@ class HedgedCallsTests {
     void aCallToAllLeavesOutANodeThatHangsUnlessTheCallerWaitsForAll() throws InterruptedException {
         List<String> nodes = List.of("hung", "well");
         for (int i = 0; i < 2; i++) {
-            assertThat(calls.all(nodes, this::at, 300_000_000)).containsExactly(new Late<>("hung"), WELL);
+            assertThat(calls.all(nodes, this::at, 300_000_000)).containsExactly(WELL, new Late<>("hung"));
         }
         assertThat(called).containsOnlyOnce("hung");
         assertThat(calls.all(List.of("hung", "well", "waking"), this::at, Long.MAX_VALUE))
-                .containsExactly(new Answered<>("hung", "HUNG"), WELL, new Failed<>("waking", down));
+                .containsExactlyInAnyOrder(new Answered<>("hung", "HUNG"), WELL, new Failed<>("waking", down));
     }
 }

@@ -222,18 +222,18 @@ final class CopyLoop implements ObjectFeed.Consumer {
                 SnapshotStore.Newest newest = ofAnyFormat ? snapshots.askNewestOfAnyFormat() : snapshots.askNewest();
                 yield runner.ask(copy -> copy.onLooked(newest));
             }
-            case LoadStep.Fetch(long pauseNanos) -> fetch(pauseNanos);
+            case LoadStep.Fetch(long pauseNanos, boolean needsHistory) -> fetch(pauseNanos, needsHistory);
             case LoadStep.Open open -> open(open);
             case LoadStep.End end -> end;
         };
     }
 
-    private LoadStep fetch(long pauseNanos) throws InterruptedException {
+    private LoadStep fetch(long pauseNanos, boolean needsHistory) throws InterruptedException {
         closeFeed();
         TimeUnit.NANOSECONDS.sleep(pauseNanos);
         // What a learner knows of the object's past counts only in the log that the client has heard of.
         awaitPresent(CopyLoading.PRESENT_NANOS);
-        try (SnapshotStore.Found found = snapshots.newest(host.presentLog())) {
+        try (SnapshotStore.Found found = snapshots.newest(host::presentLog, needsHistory)) {
             return runner.ask(copy -> copy.onFound(found));
         } catch (IOException e) {
             return runner.ask(copy -> copy.onNotFound(String.valueOf(e.getMessage())));

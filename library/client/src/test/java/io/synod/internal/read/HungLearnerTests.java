@@ -130,7 +130,7 @@ class HungLearnerTests {
     @Test
     void snapshotsAreFoundAndStoredAtTheOtherLearners() throws Exception {
         SnapshotStore store = new SnapshotStore(firstHangs(), "counter", Spool::inHeap);
-        assertThat(store.newest(LOG).through()).isZero();
+        assertThat(store.newest(() -> LOG, true).through()).isZero();
         store.store(LOG, 9, Spool.of(new byte[3]));
     }
 }

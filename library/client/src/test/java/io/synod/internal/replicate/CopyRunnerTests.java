@@ -30,6 +30,7 @@ import io.synod.read.LogEnd;
 import io.synod.read.LogPage;
 import io.synod.read.PageRequest;
 import io.synod.read.ReadRequest;
+import io.synod.read.ReadStart;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;
@@ -41,10 +42,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A copy with its threads, and learners that send what the test gives them. */
 @Timeout(30)
@@ -54,6 +58,7 @@ class CopyRunnerTests {
     private static final LogId LOG = new LogId(7);
     private static final long OWN = 9;
     private static final long OTHER = 1;
+    private static final ObjectHistory NEW_AT_900 = new ObjectHistory(LOG, 900, 0, 0, 0, ObjectHistory.Past.NONE);
 
     interface Counter {
         @Command
@@ -111,6 +116,7 @@ class CopyRunnerTests {
         @Override
         public Subscription subscribe(ReadRequest request) {
             Feed feed = new Feed();
+            start.complete(request.from());
             feeds.add(feed);
             return feed;
         }
@@ -166,8 +172,8 @@ class CopyRunnerTests {
         }
 
         @Override
-        public @Nullable ObjectHistory historyOf(String object) {
-            return null;
+        public @Nullable ObjectHistory historyOf(String object) throws IOException {
+            return histories.next();
         }
 
         @Override
@@ -185,6 +191,15 @@ class CopyRunnerTests {
         }
     }
 
+    private interface Histories {
+
+        @Nullable
+        ObjectHistory next() throws IOException;
+    }
+
+    private volatile Histories histories = () -> null;
+    private volatile LogId clientLog = LOG;
+    private final CompletableFuture<ReadStart> start = new CompletableFuture<>();
     private final BlockingQueue<Feed> feeds = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> differs = new CompletableFuture<>();
     private final CompletableFuture<Void> resumed = new CompletableFuture<>();
@@ -214,7 +229,7 @@ class CopyRunnerTests {
 
         @Override
         public LogId presentLog() {
-            return LOG;
+            return clientLog;
         }
 
         /**
@@ -327,5 +342,34 @@ class CopyRunnerTests {
         assertThat(passed).succeedsWithin(Duration.ofSeconds(10));
         assertThat(first.isClosed).isTrue();
         assertThat(second.isClosed).isFalse();
+    }
+
+    /** Each attempt asks both learners, so the third question belongs to the second attempt. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aNewObjectIsSparedTheLogAlthoughItsClientConnectsLate(int questions) {
+        AtomicInteger asked = new AtomicInteger();
+        clientLog = LogId.UNKNOWN;
+        histories = () -> {
+            if (asked.incrementAndGet() == questions) {
+                clientLog = LOG;
+            }
+            return NEW_AT_900;
+        };
+        runner.start();
+        assertThat(start.join()).isEqualTo(new ReadStart.At(LogPosition.atStartOf(901)));
+    }
+
+    @Test
+    void aNewObjectIsSparedTheLogAlthoughTheFirstQuestionsForItsHistoryFail() {
+        AtomicInteger asked = new AtomicInteger();
+        histories = () -> {
+            if (asked.incrementAndGet() <= 2) {
+                throw new IOException("timed out");
+            }
+            return NEW_AT_900;
+        };
+        runner.start();
+        assertThat(start.join()).isEqualTo(new ReadStart.At(LogPosition.atStartOf(901)));
     }
 }

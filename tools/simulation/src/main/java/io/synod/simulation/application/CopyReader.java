@@ -73,7 +73,7 @@ final class CopyReader {
         carryOutEffects.run();
         switch (step) {
             case LoadStep.Look look -> process.after(look.pauseNanos(), () -> look(look.ofAnyFormat()));
-            case LoadStep.Fetch fetch -> process.after(fetch.pauseNanos(), this::fetch);
+            case LoadStep.Fetch fetch -> process.after(fetch.pauseNanos(), () -> fetch(fetch.needsHistory()));
             case LoadStep.Open open -> open(open);
             case LoadStep.Read _ -> process.after(process.random().exponential(lagNanosMean), this::read);
             case LoadStep.End _ -> {}
@@ -86,11 +86,11 @@ final class CopyReader {
                 newest -> decide(() -> machine.onLooked(newest.orElse(null))), this::failed).run(_ -> {});
     }
 
-    private void fetch() {
+    private void fetch(boolean needsHistory) {
         SnapshotCheck.Search search = check.snapshots().searching(process);
         Set<Integer> unanswering = new HashSet<>();
         LogId clientLog = process.host().presentLog();
-        new SnapshotTask<>(process, check.object(), store -> store.newest(clientLog), found -> {
+        new SnapshotTask<>(process, check.object(), store -> store.newest(() -> clientLog, needsHistory), found -> {
             SnapshotStore.Snapshot snapshot = found.snapshot();
             search.found(snapshot == null ? 0 : snapshot.instance(), unanswering);
             check.snapshots().passedOver(process, found);

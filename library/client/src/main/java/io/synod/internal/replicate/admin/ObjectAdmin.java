@@ -79,7 +79,7 @@ public final class ObjectAdmin {
         if (newest != null) {
             // This changes nothing, and is refused where the token is not an operator's or no learner answers.
             Decided now = submit(new Notice.Farewell());
-            store.storeSkips(now.log(), now.instance(), store.skips(learners.all()));
+            store.storeSkips(now.log(), now.instance(), store.skips());
         }
         Decided deletion = submit(new Notice.Deletion());
         if (newest != null) {
@@ -99,14 +99,14 @@ public final class ObjectAdmin {
         if (instance >= now.instance()) {
             throw new Failure.Refused(RefusalReason.MALFORMED, "the log has no instance " + instance + " yet");
         }
-        Set<String> positions = new HashSet<>(store.skips(learners.all()));
+        Set<String> positions = new HashSet<>(store.skips());
         positions.add(instance + ":" + index);
         store.storeSkips(now.log(), now.instance(), positions);
     }
 
     /** Returns whether the newest checkpoint has an entry after its snapshot, where a learner has appended it. */
     private boolean hasLaterValue(long instance, int index) throws IOException, InterruptedException {
-        try (SnapshotStore.Found found = store.newest(LogId.UNKNOWN)) {
+        try (SnapshotStore.Found found = store.newest(() -> LogId.UNKNOWN, false)) {
             SnapshotStore.Snapshot newest = found.snapshot();
             return newest != null && Stream.generate(newest.contents()::next).takeWhile(Objects::nonNull)
                     .anyMatch(value -> value.instance() == instance && value.index() == index);

@@ -29,6 +29,12 @@ public final class CopyLoading {
     /** A copy that differs waits so long for a snapshot of the others. Then it replays from an earlier state. */
     private static final long SNAPSHOT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /**
+     * Without its object's history a copy has a learner search the whole log, so it tries this long to get the history.
+     * It must not try for good, since it serves local queries even without a quorum.
+     */
+    private static final long HISTORY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private static final LoadStep READ = new LoadStep.Read();
 
     private final CopyParts parts;
@@ -71,7 +77,11 @@ public final class CopyLoading {
     private LoadStep attempt(long pauseNanos) {
         looksForNewer = false;
         return entries.wrongAt() != 0 && parts.nowNanos() + pauseNanos - beganNanos < SNAPSHOT_NANOS
-                ? new LoadStep.Look(pauseNanos, false) : new LoadStep.Fetch(pauseNanos);
+                ? new LoadStep.Look(pauseNanos, false) : fetch(pauseNanos);
+    }
+
+    private LoadStep fetch(long pauseNanos) {
+        return new LoadStep.Fetch(pauseNanos, parts.nowNanos() - beganNanos < HISTORY_NANOS);
     }
 
     private LoadStep lookForNewer(@Nullable Failure why) {
@@ -85,8 +95,7 @@ public final class CopyLoading {
         parts.schedule().onDiskless(newest == null);
         if (!looksForNewer) {
             // A snapshot at the very instance of the check may be this copy's own, from before a late report.
-            return newest == null || newest.instance() > entries.wrongAt() ? new LoadStep.Fetch(0)
-                    : attempt(RETRY_NANOS);
+            return newest == null || newest.instance() > entries.wrongAt() ? fetch(0) : attempt(RETRY_NANOS);
         }
         Failure why = obstacle;
         if (newest != null && newest.instance() > entries.applied()) {

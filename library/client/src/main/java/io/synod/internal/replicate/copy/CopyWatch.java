@@ -250,7 +250,10 @@ final class CopyWatch {
         if (hangs) {
             return "the command at " + entries.position() + " has not returned";
         }
-        return awaitsEndOfOtherLog() ? "the cluster has changed to another log"
+        if (awaitsEndOfOtherLog()) {
+            return "the cluster has changed to another log";
+        }
+        return presentLog.isKnown() && !entries.isCurrent() ? "no learner has given it that state in time"
                 : "nobody answered (the cluster has no quorum, cannot be reached, or has other keys than this client)";
     }
 }

@@ -17,8 +17,10 @@ public sealed interface LoadStep {
 
     /**
      * After a pause, fetches the newest snapshot, for {@link CopyMachine#onFound} or {@link CopyMachine#onNotFound}.
+     *
+     * @param needsHistory whether the fetch has no result while it is not known what the copy may leave out (rule O5)
      */
-    record Fetch(long pauseNanos) implements LoadStep {}
+    record Fetch(long pauseNanos, boolean needsHistory) implements LoadStep {}
 
     /**
      * Opens the log at an instance, in place of an earlier feed, and calls {@link CopyMachine#onOpened}. That call

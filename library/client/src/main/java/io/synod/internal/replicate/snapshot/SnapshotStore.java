@@ -190,19 +190,30 @@ public final class SnapshotStore {
     /**
      * Returns the newest snapshot that any learner has.
      *
-     * @param clientLog the log that the client's node is in; may be unknown
+     * @param clientLog gives the log that the client's node is in, which may be unknown. It is asked after the
+     *     learners, because a client may connect only during these calls
+     * @param needsHistory whether the call fails while the object's history or the client's log is not known
      * @throws IOException if a learner that may have a snapshot does not answer
      * @throws Failure.LogGone if there is no snapshot, and a part of the log is gone that may have changed the object
      */
-    public Found newest(LogId clientLog) throws IOException, InterruptedException {
-        return newest(clientLog, GRACE_NANOS);
+    public Found newest(Supplier<LogId> clientLog, boolean needsHistory) throws IOException, InterruptedException {
+        return newest(clientLog, needsHistory, GRACE_NANOS);
     }
 
-    private Found newest(LogId clientLog, long graceNanos) throws IOException, InterruptedException {
+    private Found newest(Supplier<LogId> presentLog, boolean needsHistory, long graceNanos)
+            throws IOException, InterruptedException {
         Answers first = askAll(graceNanos).requireAny();
         Answers answers = first.holder == null ? ask(first.answering, name, graceNanos).requireAny() : first;
         Set<String> skipped = skips(first.answering, graceNanos);
-        ObjectHistory known = history(first.answering, clientLog, answers, graceNanos);
+        List<Optional<ObjectHistory>> told = new ArrayList<>();
+        gather(first.answering, learner -> Optional.ofNullable(learner.historyOf(name)), graceNanos, answers,
+                (learner, one) -> told.add(one));
+        LogId clientLog = presentLog.get();
+        ObjectHistory known = furthest(told, clientLog);
+        if (needsHistory && (told.isEmpty() || known != null && !clientLog.isKnown())) {
+            throw new IOException("it is not known yet which part of the log has changed '" + name + "': "
+                    + (told.isEmpty() ? answers.silent : "this client has not heard of the cluster's log"));
+        }
         // A learner that a recovery has left out knows instances that the cluster's log lacks.
         ObjectHistory history = known != null && known.log().equals(clientLog) ? known : null;
         Snapshot snapshot = answers.load(spools, first.holder == null);
@@ -224,7 +235,7 @@ public final class SnapshotStore {
         }
         if (first.isCutShort || answers.isCutShort) {
             // Only the learners that were not waited for can still help.
-            return newest(clientLog, Long.MAX_VALUE);
+            return newest(presentLog, needsHistory, Long.MAX_VALUE);
         }
         if (silent != null) {
             throw new IOException("it is not known whether there is a snapshot of '" + name + "': " + silent);
@@ -255,18 +266,15 @@ public final class SnapshotStore {
     }
 
     /** Returns what the learner that is furthest knows of the object, in the client's log if any learner is in it. */
-    private @Nullable ObjectHistory history(List<SnapshotCalls> asked, LogId clientLog, Answers answers,
-            long graceNanos) throws InterruptedException {
-        List<ObjectHistory> known = new ArrayList<>();
-        gather(asked, learner -> Optional.ofNullable(learner.historyOf(name)), graceNanos, answers,
-                (learner, history) -> history.ifPresent(known::add));
-        return known.stream().max(Comparator.comparing((ObjectHistory one) -> one.log().equals(clientLog))
-                .thenComparingLong(ObjectHistory::instance)).orElse(null);
+    private static @Nullable ObjectHistory furthest(List<Optional<ObjectHistory>> told, LogId clientLog) {
+        Comparator<ObjectHistory> byLog = Comparator.comparing(one -> one.log().equals(clientLog));
+        return told.stream().flatMap(Optional::stream).max(byLog.thenComparingLong(ObjectHistory::instance))
+                .orElse(null);
     }
 
-    /** Returns the positions of the entries that operators have had skipped, as some learners know them. */
-    public Set<String> skips(List<? extends SnapshotCalls> asked) throws IOException, InterruptedException {
-        return skips(asked, GRACE_NANOS);
+    /** Returns the positions of the entries that operators have had skipped. */
+    public Set<String> skips() throws IOException, InterruptedException {
+        return skips(learners.get(), GRACE_NANOS);
     }
 
     private Set<String> skips(List<? extends SnapshotCalls> asked, long graceNanos)
@@ -313,7 +321,7 @@ public final class SnapshotStore {
         return answers;
     }
 
-    /** Hands on the answers of learners in their order, and notes which learners have given none. */
+    /** Hands on the answers of learners, the quickest first, and notes which learners have given none. */
     private <R> void gather(List<? extends SnapshotCalls> asked, HedgedCalls.Call<SnapshotCalls, R> call,
             long graceNanos, Answers notes, BiConsumer<SnapshotCalls, R> answers) throws InterruptedException {
         for (HedgedCalls.Outcome<SnapshotCalls, R> outcome : waiting.all(asked, call, graceNanos)) {

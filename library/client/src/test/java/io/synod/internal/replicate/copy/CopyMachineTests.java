@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.Command;
 import io.synod.CommandContext;
+import io.synod.MachineRig;
 import io.synod.Migration;
 import io.synod.Version;
 import io.synod.internal.Failure;
@@ -18,7 +19,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Whole copies, without a thread or a clock. */
@@ -141,8 +144,8 @@ class CopyMachineTests {
         First later = new First();
         CopyMachine machine = copies.add(Counter.class, later).machine;
 
-        assertThat(machine.start()).isEqualTo(new LoadStep.Fetch(0));
-        assertThat(machine.onNotFound("no learner answers")).isEqualTo(new LoadStep.Fetch(RETRY_NANOS));
+        assertThat(machine.start()).isEqualTo(new LoadStep.Fetch(0, true));
+        assertThat(machine.onNotFound("no learner answers")).isEqualTo(new LoadStep.Fetch(RETRY_NANOS, true));
         assertThat(machine.onFound(new SnapshotStore.Found(left, Set.of(), false, null)))
                 .isEqualTo(new LoadStep.Open(LOG, left.instance() + 1, TimeUnit.SECONDS.toNanos(1)));
 
@@ -237,7 +240,8 @@ class CopyMachineTests {
         assertThat(one.machine.onRead(true)).isEqualTo(look);
         assertThat(one.machine.onLooked(new SnapshotStore.Newest(1, Duration.ZERO))).isEqualTo(new LoadStep.Read());
         assertThat(one.machine.onFailed(gone)).isEqualTo(look);
-        assertThat(one.machine.onLooked(new SnapshotStore.Newest(99, Duration.ZERO))).isEqualTo(new LoadStep.Fetch(0));
+        assertThat(one.machine.onLooked(new SnapshotStore.Newest(99, Duration.ZERO)))
+                .isEqualTo(new LoadStep.Fetch(0, true));
 
         assertThat(one.machine.onFailed(gone)).isEqualTo(look);
         assertThatThrownBy(() -> one.machine.onLooked(null)).isSameAs(gone);
@@ -256,5 +260,20 @@ class CopyMachineTests {
 
         assertThat(one.effects).contains(new CopyEffect.Wake());
         assertThat(one.machine.nanosUntilTick()).as("a second before the timer").isEqualTo(CopyMachine.TICK_NANOS);
+    }
+
+    @Test
+    void aCopyThatCannotLoadStopsNeedingItsHistoryAndDoesNotBlameAQuorumThatHasAnswered() {
+        AtomicLong nanos = new AtomicLong();
+        CopyMachine machine = new CopyMachine("counter", 9, "the test",
+                new MachineRig<>(Counter.class, new First()).machine().copy(), TimeUnit.SECONDS.toNanos(5),
+                nanos::get, new SplittableRandom(1), (_, code) -> code.run());
+        assertThat(machine.start()).isEqualTo(new LoadStep.Fetch(0, true));
+        machine.tick();
+        machine.onPresent(LOG, 900);
+        nanos.set(TimeUnit.SECONDS.toNanos(6));
+        assertThat(machine.onNotFound("no history")).isEqualTo(new LoadStep.Fetch(RETRY_NANOS, false));
+        machine.tick();
+        assertThat(machine.takeEffects()).last().asString().contains("no learner has given").doesNotContain("quorum");
     }
 }
