@@ -377,7 +377,12 @@ public final class DeliveredLog {
         }
         RecordWindow newest = window;
         Delivered delivered = instance < newest.first() ? null : newest.read(instance);
-        return delivered != null ? delivered : store.read(instance);
+        delivered = delivered != null ? delivered : store.read(instance);
+        // A reader at the log's end is about to wait anyway.
+        if (delivered != null && instance < last) {
+            ScanTurns.onRead(delivered);
+        }
+        return delivered;
     }
 
     /**
