@@ -34,10 +34,16 @@ final class ClusterNotes {
         excluded.forEach(learner -> lines.add("acceptors trim without " + learnerNamed(learner) + " until it is back"));
         Set<Integer> leftOut = new TreeSet<>();
         services.forEach(service -> leftOut.addAll(service.leftOutLearners()));
-        leftOut.removeAll(excluded);
+        // Acceptors know only a learner's last report of its disk, which says little of a learner that hangs.
+        leftOut.removeIf(learner -> excluded.contains(learner) || services.stream().noneMatch(
+                one -> one.name().id() == learner && one.delivered() >= 0 && one.delivered() < trimmed()));
         leftOut.forEach(learner -> lines.add(learnerNamed(learner)
                 + " lacks some of what acceptors have trimmed, and must take it from another learner"));
         return lines;
+    }
+
+    private long trimmed() {
+        return services.stream().mapToLong(ServiceState::trimmed).max().orElse(0);
     }
 
     private static void addUnlessNull(List<String> lines, @Nullable String line) {
@@ -103,7 +109,6 @@ final class ClusterNotes {
     /** Names the learners that keep acceptors from a requested trim; null if there are none. */
     private @Nullable String trimHeldUp() {
         long asked = services.stream().mapToLong(ServiceState::trimAsked).max().orElse(0);
-        long trimmed = services.stream().mapToLong(ServiceState::trimmed).max().orElse(0);
         List<Long> held = new ArrayList<>();
         for (ServiceState service : services) {
             List<Long> told = service.heldByLearners();
@@ -121,7 +126,7 @@ final class ClusterNotes {
                 late.add(learnerNamed(learner) + ", which holds up to " + held.get(learner));
             }
         }
-        return asked <= trimmed || late.isEmpty()
+        return asked <= trimmed() || late.isEmpty()
                 ? null
                 : "the trim up to instance " + asked + " waits for " + String.join("; ", late);
     }

@@ -214,11 +214,18 @@ class ClusterStateTests {
     }
 
     @Test
-    void aLearnerThatTrimsLeftOutIsNamed() {
+    void aLearnerThatTrimsLeftOutIsNamedOnlyIfItSaysThatItIsBehind() {
         ServiceState first = service(NodeType.ACCEPTOR, """
-                {"roles": {"acceptor": {"status": "VOTING", "trimPoint": 900, "held": [950, 12], "leftOut": [1]}}}""");
-        assertThat(lastLine(first, leader)).isEqualTo(
-                "learner-1 lacks some of what acceptors have trimmed, and must take it from another learner");
+                {"roles": {"acceptor": {"status": "VOTING", "trimPoint": 900, "held": [12, 950], "leftOut": [0]}}}""");
+        assertThat(lastLine(first, leader, learnerAt(899))).isEqualTo(
+                "learner-0 lacks some of what acceptors have trimmed, and must take it from another learner");
+        assertThat(lastLine(first, leader, learnerAt(900))).as("its disk hangs").doesNotContain("lacks some");
+        assertThat(lastLine(first, leader, service(NodeType.LEARNER, "{}"))).as("it says nothing")
+                .doesNotContain("lacks some");
+    }
+
+    private static ServiceState learnerAt(long delivered) {
+        return service(NodeType.LEARNER, "{\"roles\": {\"learner\": {\"delivered\": " + delivered + "}}}");
     }
 
     private static ClusterState state(ServiceState... services) {
