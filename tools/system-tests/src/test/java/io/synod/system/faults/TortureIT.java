@@ -55,7 +55,7 @@ class TortureIT {
                 .containsPattern("lock +[1-9]").containsPattern("erasures +[1-9]")
                 .containsPattern("every learner .* [1-9][0-9,]* read as erased");
         assertThat(result.out()).containsPattern("url writes +[1-9][0-9,]* acknowledged");
-        for (String door : List.of("reads", "follows", "updates", "consumer", "register", "lock")) {
+        for (String door : List.of("reads", "follows", "updates", "consumer", "register", "lock", "starts")) {
             assertThat(result.out()).containsPattern("url " + door + " +[1-9]");
         }
         for (Client client : Client.values()) {

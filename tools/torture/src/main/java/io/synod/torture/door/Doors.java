@@ -89,9 +89,13 @@ public final class Doors implements AutoCloseable {
         }
         drivers.forEach(this::addClient);
         balancer = new Balancer(context.endpoints);
-        LocalApplication byUrl = new LocalApplication(Synod.connect(balancer.url()));
+        String url = balancer.url();
+        LocalApplication byUrl = new LocalApplication(Synod.connect(url));
         connections.add(byUrl);
         addApplication("url", 0, () -> byUrl, true, true);
+        add("url starts", "url-start", user -> new StartDoor(user, () -> Synod.connect(url), askLastHolder));
+        add("library starts", "library-start",
+                user -> new StartDoor(user, () -> Synod.connect(context.endpoints.clusterFile()), askLastHolder));
         start();
     }
 

@@ -19,6 +19,7 @@ public final class Tally {
         READ_AS_ERASED,
         LINEARIZABLE_READS,
         RESULTS,
+        STARTS,
         UPDATES,
         QUERIES,
         HOLDERS,
