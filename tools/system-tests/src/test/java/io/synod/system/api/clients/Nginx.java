@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
 
 /** An nginx with the block of {@code docs/operate/several-machines.md}, and the test's addresses and files. */
@@ -45,20 +46,26 @@ final class Nginx implements AutoCloseable {
 
     /** @param changes texts of the block, and what a test wants in their place */
     Nginx(ProcessCluster cluster, Certificates certificates, Map<String, String> changes) throws IOException {
+        this(id -> cluster.httpPort("replica-" + id), certificates, changes);
+    }
+
+    Nginx(IntUnaryOperator ports, Certificates certificates, Map<String, String> changes) throws IOException {
         Path directory = Files.createTempDirectory(certificates.directory(), "nginx");
         String block = Pattern.compile("(?s)```nginx\n(.*?)```")
                 .matcher(Files.readString(Synod.root().resolve("docs/operate/several-machines.md"))).results()
                 .findFirst()
                 .orElseThrow().group(1).replace("listen 443", "listen 127.0.0.1:" + port)
+                .replace("/run/nginx-synod", "probes")
                 .replace("/etc/nginx/synod.", certificates.directory() + "/learner-0.");
         for (Map.Entry<String, String> change : changes.entrySet()) {
             assertThat(block).contains(change.getKey());
             block = block.replace(change.getKey(), change.getValue());
         }
         for (int id = 0; id < 3; id++) {
-            block = block.replace("10.0.0." + (id + 1) + ":850" + id, "127.0.0.1:" + cluster.httpPort("replica-" + id));
+            block = block.replace("10.0.0." + (id + 1) + ":850" + id, "127.0.0.1:" + ports.applyAsInt(id));
         }
-        assertThat(block).as("only the test's addresses").doesNotContainPattern("(server|listen) (?!127\\.|\\{)");
+        assertThat(block).as("only the test's addresses").doesNotContain("10.0.0.")
+                .doesNotContainPattern("(server|listen) (?!127\\.|\\{)");
         Files.writeString(directory.resolve("synod.conf"), block);
         Files.writeString(directory.resolve("nginx.conf"), FRAME);
         log = directory.resolve("nginx.log");
