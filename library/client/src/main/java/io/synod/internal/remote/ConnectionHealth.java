@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 @Deterministic
 final class ConnectionHealth<H> {
 
+    static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+    private static final long SILENCE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1_750);
+    private static final long PATIENT_NANOS = TimeUnit.MINUTES.toNanos(5);
+
     /** A connection that has lasted so long counts as a success. While all learners have trouble, each gets so long. */
     private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -47,6 +51,7 @@ final class ConnectionHealth<H> {
     private int troubled;
     private boolean wasConnected;
     private long connectedNanos;
+    private @Nullable Long disconnectedNanos;
 
     /** When a token was first refused since the last connection; null if none was. */
     private @Nullable Long refusedNanos;
@@ -66,6 +71,12 @@ final class ConnectionHealth<H> {
         return (int) Math.min(HANDSHAKE_MILLIS_MAX, HANDSHAKE_MILLIS_MIN * (1 + attempts / (hosts.size() + 2)));
     }
 
+    /** Returns how long the learner may be silent. Under overload all pause, so only a first move is quick. */
+    long silenceNanos(long nowNanos) {
+        boolean hasMovedLately = disconnectedNanos != null && nowNanos - disconnectedNanos < PATIENT_NANOS;
+        return hosts.size() == 1 || hasMovedLately ? SILENCE_NANOS_MAX : SILENCE_NANOS_MIN;
+    }
+
     void onConnected(long nowNanos) {
         failures.clear();
         refusedNanos = null;
@@ -75,6 +86,7 @@ final class ConnectionHealth<H> {
 
     /** Says that the connection has ended. {@link #onFailed} follows. */
     void onDisconnected(long nowNanos) {
+        disconnectedNanos = nowNanos;
         if (nowNanos - connectedNanos >= LASTING_NANOS) {
             beginAnew();
         }

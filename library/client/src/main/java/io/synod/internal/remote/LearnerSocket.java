@@ -31,6 +31,7 @@ final class LearnerSocket implements Multiplexer.End {
     private final Multiplexer channels = new Multiplexer(this);
     private final Thread writer;
     private volatile @Nullable LearnerHeartbeat learner;
+    private long silenceNanosMax = ConnectionHealth.SILENCE_NANOS_MAX;
 
     /** @param onHeartbeat is told of each heartbeat, on the reading thread */
     LearnerSocket(ClientWebSocket socket, PeerAddress host, RandomGenerator masks,
@@ -57,7 +58,7 @@ final class LearnerSocket implements Multiplexer.End {
             writer.start();
             int silent = 0;
             while (silent < SILENT_READS_MAX) {
-                ByteBuffer next = socket.receive(Multiplexer.HEARTBEAT_NANOS);
+                ByteBuffer next = socket.receive(silenceNanosMax / SILENT_READS_MAX);
                 silent = socket.pollBytesReceived() || next != null ? 0 : silent + 1;
                 if (next != null) {
                     channels.receive(next);
@@ -69,6 +70,11 @@ final class LearnerSocket implements Multiplexer.End {
             leave(why);
         }
         return LearnerException.broken(host + ": " + why);
+    }
+
+    /** Only the reading thread calls this method. */
+    void allowSilence(long nanos) {
+        silenceNanosMax = nanos;
     }
 
     /** Returns the learner's last heartbeat. A socket is used only after the first. */

@@ -164,6 +164,7 @@ public final class RemoteConnection implements AutoCloseable {
                 choice.onConnected(System.nanoTime());
                 tellTokens(SuppliedTokens::onConnected);
             }
+            from.allowSilence(choice.silenceNanos(System.nanoTime()));
             return choice.leaves(learner, System.nanoTime());
         });
         if (leaves || closed) {

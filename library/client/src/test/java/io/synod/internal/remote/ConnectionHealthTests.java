@@ -56,6 +56,19 @@ class ConnectionHealthTests {
     }
 
     @Test
+    void aSilentLearnerIsLeftSoonUnlessItIsTheOnlyHostOrTheConnectionHasMovedLately() {
+        ConnectionHealth<PeerAddress> choice = new ConnectionHealth<>(List.of(ONE, TWO), false);
+        choice.onConnected(0);
+        assertThat(choice.silenceNanos(0)).isStrictlyBetween(3 * SECOND / 2, 2 * SECOND);
+
+        choice.onDisconnected(10 * SECOND);
+        choice.onConnected(10 * SECOND);
+        assertThat(choice.silenceNanos(309 * SECOND)).isEqualTo(3 * SECOND);
+        assertThat(choice.silenceNanos(311 * SECOND)).isLessThan(2 * SECOND);
+        assertThat(new ConnectionHealth<>(List.of(ONE), false).silenceNanos(0)).isEqualTo(3 * SECOND);
+    }
+
+    @Test
     void staysForAWhileIfAllLearnersHaveTrouble() {
         ConnectionHealth<PeerAddress> choice = new ConnectionHealth<>(List.of(ONE), false);
         choice.onConnected(0);
