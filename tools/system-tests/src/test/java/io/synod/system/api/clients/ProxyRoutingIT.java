@@ -116,6 +116,14 @@ class ProxyRoutingIT {
     }
 
     @Test
+    void aReplicaThatPassesItsProbeIsAvoidedAfterAFailedCall() throws Exception {
+        addReplicas(1, 200, BREAKS);
+        addReplicas(2, 200, 201);
+
+        assertThat(call("POST", "/api/values")).filteredOn(status -> status != 201).hasSizeBetween(1, 4);
+    }
+
+    @Test
     void allReplicasServeWhileAllProbesFail() throws Exception {
         addReplicas(3, 503, 201);
 
