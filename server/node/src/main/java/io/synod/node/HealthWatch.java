@@ -65,8 +65,10 @@ public final class HealthWatch {
             var unused = Scheduler.SYSTEM.start("paxos-health-log",
                     now == null ? () -> log.info("{} is well again", self) : () -> log.warn("{} {}", self, now.text()));
         }
+        // A mute replica may get no answer over HTTP either, but it hears replicas that are not mute.
+        boolean isMute = now != null && now.is(Cause.MUTE) && node.core().description().role() == NodeType.REPLICA;
         // Each member shows its sickness before it asks, so the last one to fall sick finds no other well.
-        isAnotherWell = now != null && !now.is(Cause.BACKLOG) && node.placement().hasSockets() && askOthers();
+        isAnotherWell = isMute || now != null && !now.is(Cause.BACKLOG) && node.placement().hasSockets() && askOthers();
     }
 
     private synchronized @Nullable Sickness look() {

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +45,8 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private final CountDownLatch gone = new CountDownLatch(1);
     /** The thread that is sending. This object's monitor guards it, since that thread goes on to other work. */
     private @Nullable Thread sender;
-    private final long begunNanos = System.nanoTime();
-    private volatile long heardNanos = begunNanos;
+    private final AtomicBoolean isToldSick = new AtomicBoolean();
+    private volatile long heardNanos = System.nanoTime();
 
     ApplicationConnection(Connections all, Connections.Handshake handshake, SubscriberSocket socket) {
         this.all = all;
@@ -144,7 +145,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
             end(SubscriptionEnd.Kind.SILENT);
         }
         calls.expire(System.nanoTime());
-        return HeartbeatMessages.write(all.heartbeat(System.nanoTime() - begunNanos));
+        return HeartbeatMessages.write(all.heartbeat(isToldSick));
     }
 
     @Override

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,9 +40,6 @@ public final class Connections implements AutoCloseable {
     /** A connection takes about 200 kB while it is idle. */
     private static final int CONNECTIONS_MAX = 1_024;
     private static final long RELAYED_BYTES_MAX = BufferSizes.ofThisHeap().of(32L << 20);
-    /** An application may know no other member, so a sick learner that still serves lets a connection last so long. */
-    private static final long STAY_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
-
     /** What the handshake of a connection has shown. {@link ConnectionToken} has the present token. */
     public record Handshake(@Nullable Caller caller, @Nullable String authorization, String source, String host) {
 
@@ -156,21 +153,23 @@ public final class Connections implements AutoCloseable {
                 new SessionMeter(listeners));
     }
 
-    LearnerHeartbeat heartbeat(long connectedForNanos) {
+    /** @param isToldSick whether the connection has been told of the present sickness */
+    LearnerHeartbeat heartbeat(AtomicBoolean isToldSick) {
         DeliveredLog log = node.learner().log();
         return new LearnerHeartbeat(log.hasFormerName() ? LogId.UNKNOWN : log.logId(), node.core().description().id(),
                 node.core().node().memberships().newest().layout().learnerIds().count(),
-                trouble(log, connectedForNanos), System.currentTimeMillis());
+                trouble(log, isToldSick), System.currentTimeMillis());
     }
 
-    private String trouble(DeliveredLog log, long connectedForNanos) {
+    private String trouble(DeliveredLog log, AtomicBoolean isToldSick) {
         String paused = log.availability().halted();
         if (paused != null) {
             return paused;
         }
         Sickness sickness = node.health().reasonToAvoid();
-        if (sickness != null
-                && (sickness.is(Cause.STUCK) || sickness.is(Cause.LAG) || connectedForNanos >= STAY_NANOS_MIN)) {
+        // A sick learner may still serve. An application that knows no other comes back, and must then get to stay.
+        boolean isNews = !isToldSick.getAndSet(sickness != null);
+        if (sickness != null && (isNews || sickness.is(Cause.STUCK))) {
             return "it " + sickness.text();
         }
         return node.learner().isCatchingUp() ? "it is catching up from another learner" : "";
