@@ -113,6 +113,16 @@ public final class CalmOptions {
                 clients, new MemberOptions(1, 1, 0, 100));
     }
 
+    /** Returns options of a cluster on Ethernet that takes long values, with so many spare acceptors and learners. */
+    public static Options ofSeed(long seed, ClusterLayout layout, NetworkOptions network, int spares) {
+        Options base = of(layout, false, network, ProtocolLimits.ETHERNET_DATAGRAM_BYTES, 1 << 16, 0, 1 << 20, 100,
+                1 << 20, 1, new MemberOptions(spares, spares, 0, 100));
+        // The check of trims does not know that a disk is full, so even then acceptors must wait for all learners.
+        Options it = with(base, layout.learners(), KeepingOptions.ALL, HistoryOptions.NONE);
+        return new Options(seed, it.mix(), it.faultyNanos(), it.cluster(), network, it.disk(), it.faults(),
+                it.learnerFaults(), it.load(), it.members(), it.applications());
+    }
+
     private static Options of(ClusterLayout layout, boolean memory, NetworkOptions network, int datagramBytesMax,
             int valueBytesMax, long trimEvery, long snapshotInstances, int inFlightMax, int storedInstancesMax,
             int clients, MemberOptions members) {

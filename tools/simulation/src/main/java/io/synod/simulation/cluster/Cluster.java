@@ -645,9 +645,9 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         return !liveness.hasQuorums() && checker.isFormed() && recoveries.recover(_ -> false, _ -> true);
     }
 
-    /** Gives the line to a host a rate of its own. */
-    void limit(Host to, long bytesPerSecond) {
-        network.limit(to.index(), bytesPerSecond);
+    /** Gives the lines to and from a host rates of their own; 0 for no bound. */
+    void limit(Host host, long inBytesPerSecond, long outBytesPerSecond) {
+        network.limit(host.index(), inBytesPerSecond, outBytesPerSecond);
     }
 
     /** Makes the path from one host to another drop datagrams of more than so many bytes. */

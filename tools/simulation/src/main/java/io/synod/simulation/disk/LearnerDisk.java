@@ -74,7 +74,7 @@ public final class LearnerDisk {
         return tables.getFirst();
     }
 
-    VirtualDisk device() {
+    public VirtualDisk device() {
         return device;
     }
 

@@ -19,6 +19,7 @@ public final class VirtualDisk {
     private final boolean memory;
     private long slowFromNanos = Long.MAX_VALUE;
     private long slowUntilNanos;
+    private long hungUntilNanos;
     private boolean healed;
 
     public VirtualDisk(
@@ -49,7 +50,12 @@ public final class VirtualDisk {
         if (!healed && now < slowUntilNanos) {
             return random.between(options.commitNanosMin(), options.slowCommitNanosMax());
         }
-        return options.commitNanosMin() + random.exponential(options.commitNanosMean());
+        return Math.max(hungUntilNanos - now, options.commitNanosMin()) + random.exponential(options.commitNanosMean());
+    }
+
+    /** Lets no commit that begins from now on end before a time. */
+    public void hang(long untilNanos) {
+        hungUntilNanos = untilNanos;
     }
 
     /** Whether the next commit fails. */

@@ -28,10 +28,10 @@ public final class VirtualNetwork {
     private final long[] cutUntilNanos;
     private final long[] cloggedUntilNanos;
 
-    /** By host: when the line to it has passed on all that waits. */
+    /** By line: when it has passed on all that waits. The lines to the hosts come first, then those from them. */
     private final long[] freeNanos;
 
-    /** By host: the rate of the line to it; 0 for no bound. */
+    /** By line: its rate; 0 for no bound. */
     private final long[] bytesPerSecond;
 
     /** By link: the longest datagram that passes, and until when that holds. */
@@ -63,9 +63,9 @@ public final class VirtualNetwork {
         this.receiver = receiver;
         this.cutUntilNanos = new long[hosts * hosts];
         this.cloggedUntilNanos = new long[hosts * hosts];
-        this.freeNanos = new long[hosts];
-        this.bytesPerSecond = new long[hosts];
-        java.util.Arrays.fill(bytesPerSecond, options.bytesPerSecond());
+        this.freeNanos = new long[2 * hosts];
+        this.bytesPerSecond = new long[2 * hosts];
+        java.util.Arrays.fill(bytesPerSecond, 0, hosts, options.bytesPerSecond());
         this.pathBytes = new int[hosts * hosts];
         this.pathUntilNanos = new long[hosts * hosts];
         this.paths = random.fork("paths");
@@ -88,7 +88,8 @@ public final class VirtualNetwork {
             counts.lost++;
             return;
         }
-        long lineNanos = lineNanos(packet);
+        long sentNanos = lineNanos(hosts + from, packet);
+        long lineNanos = sentNanos < 0 ? -1 : lineNanos(packet.to(), packet);
         if (lineNanos < 0) {
             counts.overflowed++;
             return;
@@ -98,10 +99,10 @@ public final class VirtualNetwork {
             counts.garbled++;
             sent = packet.garbled(garble(packet.bytes()));
         }
-        deliver(sent, link, lineNanos + latencyNanos());
+        deliver(sent, link, sentNanos + lineNanos + latencyNanos());
         if (random.chance(options.duplication())) {
             counts.doubled++;
-            deliver(sent.copy(), link, lineNanos + latencyNanos());
+            deliver(sent.copy(), link, sentNanos + lineNanos + latencyNanos());
         }
         if (random.chance(options.replay())) {
             counts.replayed++;
@@ -127,9 +128,10 @@ public final class VirtualNetwork {
         return Math.max(cutUntilNanos[link], cloggedUntilNanos[link]) <= events.nowNanos();
     }
 
-    /** Gives the line to one host a rate of its own. */
-    public void limit(int to, long lineBytesPerSecond) {
-        bytesPerSecond[to] = lineBytesPerSecond;
+    /** Gives the lines to and from one host rates of their own; 0 for no bound. */
+    public void limit(int host, long inBytesPerSecond, long outBytesPerSecond) {
+        bytesPerSecond[host] = inBytesPerSecond;
+        bytesPerSecond[hosts + host] = outBytesPerSecond;
     }
 
     /** Makes the path from one host to another drop datagrams of more than so many bytes from now on. */
@@ -157,17 +159,17 @@ public final class VirtualNetwork {
     }
 
     /** Returns how long a datagram waits for its line and takes on it; -1 if the queue has no room for it. */
-    private long lineNanos(Packet packet) {
-        long rate = bytesPerSecond[packet.to()];
+    private long lineNanos(int line, Packet packet) {
+        long rate = bytesPerSecond[line];
         if (rate == 0) {
             return 0;
         }
-        long waitNanos = Math.max(0, freeNanos[packet.to()] - events.nowNanos());
+        long waitNanos = Math.max(0, freeNanos[line] - events.nowNanos());
         if (waitNanos > options.queueBytes() * SECOND / rate) {
             return -1;
         }
         long nanos = waitNanos + (packet.bytes().length + HEADER_BYTES) * SECOND / rate;
-        freeNanos[packet.to()] = events.nowNanos() + nanos;
+        freeNanos[line] = events.nowNanos() + nanos;
         return nanos;
     }
 

@@ -64,7 +64,7 @@ class SlowReplicasTests {
 
         void slow(List<Host> hosts, int kilobitsPerSecond) {
             lineBytesPerSecond = kilobitsPerSecond * 125L;
-            hosts.forEach(host -> run.cluster.limit(host, lineBytesPerSecond));
+            hosts.forEach(host -> run.cluster.limit(host, lineBytesPerSecond, 0));
         }
 
         /** Runs the load, and returns the share of a slow line that the delivered values would fill. */
