@@ -116,7 +116,8 @@ public final class MemberHealth {
         // No acceptor makes up for missed votes, and no leader is to blame while the cluster decides nothing.
         boolean isGrowing = views.takenNanos - decidedNanos < lateNanos;
         if (acceptor != null) {
-            long due = isGrowing && votes(acceptor) ? watermark : 0;
+            // A leader with a slow line may starve a sound follower, so a replica is judged by its deliveries instead.
+            long due = isGrowing && votes(acceptor) && views.learner == null ? watermark : 0;
             ifLate(Cause.VOTES, votes.nanos(acceptor.highestInstance(), due, views.takenNanos),
                     "is behind with its votes by ");
             if (acceptor.diskNearlyFull()) {
