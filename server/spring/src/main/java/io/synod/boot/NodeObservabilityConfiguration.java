@@ -54,9 +54,10 @@ class NodeObservabilityConfiguration {
     MeterBinder sicknessMetrics(ServerNode node) {
         return registry -> {
             for (Sickness.Cause cause : Sickness.Cause.values()) {
-                new Meters(registry).gauge("paxos.member.sick",
-                        () -> node.health().sickness() instanceof Sickness now && now.is(cause) ? 1 : 0,
-                        "cause", cause.label());
+                new Meters(registry).gauge("paxos.member.sick", () -> {
+                    Sickness now = node.health().sickness();
+                    return now != null && now.is(cause) ? 1 : 0;
+                }, "cause", cause.label());
             }
         };
     }

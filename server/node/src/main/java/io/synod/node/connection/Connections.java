@@ -40,6 +40,7 @@ public final class Connections implements AutoCloseable {
     /** A connection takes about 200 kB while it is idle. */
     private static final int CONNECTIONS_MAX = 1_024;
     private static final long RELAYED_BYTES_MAX = BufferSizes.ofThisHeap().of(32L << 20);
+
     /** What the handshake of a connection has shown. {@link ConnectionToken} has the present token. */
     public record Handshake(@Nullable Caller caller, @Nullable String authorization, String source, String host) {
 
