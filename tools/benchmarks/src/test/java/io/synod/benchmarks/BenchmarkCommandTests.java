@@ -31,6 +31,7 @@ class BenchmarkCommandTests {
             events --memory                           | PostgreSQL is durable
             projection --events 0                     | --events
             networks --on moon                        | moon
+            sickness kafka                            | no such system: kafka
             connections --seconds 0                   | --seconds
             library 0                                 | TURNS
             limits 1 --memory                         | write 'memory' after TURNS
