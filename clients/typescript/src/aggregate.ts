@@ -1,6 +1,8 @@
-import { requireKnown, requireWholeNames, type Values } from './append.js';
+import { requireKnown, type Values } from './append.js';
 import { type Command, CommandCall, type CommandOptions, type Shared } from './command.js';
+import { RepeatedCommandError } from './errors.js';
 import type { Position } from './position.js';
+import { isPrimitive } from './state-copy.js';
 
 export interface AggregateOptions<S> {
   /** The initial state of a stream of which any event is erased. Erased events are left out in either case. */
@@ -34,33 +36,42 @@ export class Aggregate<S, T> {
 
   /**
    * Appends what a function decides on a stream's state, with the guarantees and the errors of `Stream.update`. The
-   * function should have no effects: it may first get a state that turns out to be outdated, and then runs again. What
-   * it returns or throws counts only once its state is confirmed. Commands that wait for one stream share an append.
-   * An event that cannot be decoded or folded is not written; the call rejects with that failure.
+   * function must not change the state, and should have no effects, since it runs again after a conflict. What it
+   * returns or throws counts only once its state is confirmed. An event that cannot be decoded is not written; the call
+   * rejects with that failure.
    *
-   * @returns the position of the command's first value; undefined if it writes nothing
+   * @returns the position of the command's first value, also for a repeat under a `key`; undefined if it writes nothing
    */
   async update(stream: string, command: Command<S, T>, options: CommandOptions = {}): Promise<Position | undefined> {
-    requireKnown(options, ['headers', 'signal']);
-    requireWholeNames([stream], 'an aggregate');
     return new CommandCall(this.#shared, stream, command, options).run();
   }
 
-  /** Like {@link update}, but returns the result of the decision that has counted. */
+  /**
+   * Like {@link update}, but returns the result of the decision that has counted. The result should hold no part of the
+   * state that the fold changes later.
+   *
+   * @throws RepeatedCommandError with the first position, if a command with this `key` has written before
+   */
   async decide<R>(
     stream: string, command: (state: S) => Decision<R, T> | PromiseLike<Decision<R, T>>, options?: CommandOptions,
   ): Promise<R> {
     let result: R | undefined;
-    await this.update(stream, async (state) => {
+    const call = new CommandCall<S, T>(this.#shared, stream, async (state) => {
       const decision = await command(state);
       requireKnown(decision, ['result', 'values']);
       result = decision.result;
+      call.givesStateAway = Object.is(result, state) && !isPrimitive(state);
       return decision.values;
-    }, options);
+    }, options ?? {});
+    const position = await call.run();
+    if (call.isRepeat) throw new RepeatedCommandError(position);
     return result as R;
   }
 
-  /** Returns a copy of a stream's state, with every event that was acknowledged to any client before the call. */
+  /**
+   * Returns a stream's state, with every event that was acknowledged to any client before the call. An object then
+   * belongs to the caller, so an aggregate that copies nothing folds the stream again; {@link decide} avoids that.
+   */
   read(stream: string, options?: Pick<CommandOptions, 'signal'>): Promise<S> {
     return this.decide(stream, (result) => ({ result }), options);
   }

@@ -13,9 +13,10 @@ export type { Entry } from './entry.js';
 export type { AwaitErasureOptions, Erasure, ErasureOptions, NewErasure } from './erasure.js';
 export {
   AuthError, ConflictError, DecodeError, InvalidRequestError, LogGoneError, NotSubmittedError, OtherLogError,
-  SynodError, UnavailableError, UnknownOutcomeError,
+  RepeatedCommandError, SynodError, UnavailableError, UnknownOutcomeError,
 } from './errors.js';
 export type { Conflict } from './errors.js';
+export type { AggregateEvent } from './fold.js';
 export type { Follower, FollowOptions } from './follower.js';
 export type { ConnectOptions, Log } from './log.js';
 export { Position } from './position.js';

@@ -158,6 +158,16 @@ export function requireValues<T>(values: Values<T>): Values<T> {
   return values;
 }
 
+export function requireKey(key: string): void {
+  if (!/^[!-~]{1,64}$/.test(key)) {
+    throw new InvalidRequestError('a key must have 1 to 64 printable ASCII characters without spaces');
+  }
+}
+
+export function randomHex(bytes: number): string {
+  return [...crypto.getRandomValues(new Uint8Array(bytes))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+}
+
 export function requireNames(names: readonly string[]): readonly string[] {
   if (!isArray(names) || !Array.from(names).every(isText)) {
     throw new InvalidRequestError('streams must be an array of strings');

@@ -1,4 +1,4 @@
-import type { EncodedAppend } from './append.js';
+import { type EncodedAppend, requireKey } from './append.js';
 import { loopTime, yieldIfBlocked } from './clock.js';
 import type { Cluster } from './cluster.js';
 import { InvalidRequestError, NotSubmittedError, UnavailableError } from './errors.js';
@@ -61,9 +61,7 @@ export class Appender {
   /** Queues an append. It throws at once if it does not take the append. */
   append(append: EncodedAppend, key: string | undefined, signal: AbortSignal | undefined): Promise<Position> {
     if (this.isClosing) throw new InvalidRequestError('the log is closed');
-    if (key !== undefined && !/^[!-~]{1,64}$/.test(key)) {
-      throw new InvalidRequestError('a key must have 1 to 64 printable ASCII characters without spaces');
-    }
+    if (key !== undefined) requireKey(key);
     if (signal?.aborted) throw notSubmitted(signal.reason);
     if (this.#bytes >= WAITING_BYTES_MAX) {
       throw new NotSubmittedError('the append is not written: 64 MiB of appends are waiting; await ready() first');

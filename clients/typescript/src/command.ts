@@ -1,12 +1,18 @@
-import { encodeAppend, type EncodedAppend, inStreams, type Labels, requireValues, type Values } from './append.js';
+import {
+  encodeAppend, encodeConditions, type EncodedAppend, inStreams, type Labels, requireKnown, requireValues,
+  requireWholeNames, type Values,
+} from './append.js';
+import type { Appender } from './appender.js';
 import { loopTime } from './clock.js';
 import type { Cluster } from './cluster.js';
+import { CommandKey } from './command-key.js';
 import { Cursor } from './cursor.js';
 import { type ErasureWatch, tick } from './erasure-watch.js';
 import { ConflictError, isOutdated, UnknownOutcomeError } from './errors.js';
-import type { Fold, Pages } from './fold.js';
+import type { Fold, Source } from './fold.js';
 import type { Batch, KeptState, KeptStream } from './kept-stream.js';
 import { Position } from './position.js';
+import { KeyReusedError } from './problems.js';
 import { conflictPauseMillis, pause, unlessAborted } from './signals.js';
 import type { StateCache } from './state-cache.js';
 import { warnIfStray } from './stray-update.js';
@@ -17,6 +23,8 @@ import { Permit, type Queues } from './update-queue.js';
 export type Command<S, T> = (state: S) => Values<T> | undefined | PromiseLike<Values<T> | undefined>;
 
 export interface CommandOptions extends Pick<Labels, 'headers'> {
+  /** An idempotency key of 1 to 64 printable ASCII characters. It makes the command safe to repeat in any process. */
+  readonly key?: string | null | undefined;
   /** Ends the call. It rejects with an `UnknownOutcomeError` if the command's append is under way. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -24,6 +32,7 @@ export interface CommandOptions extends Pick<Labels, 'headers'> {
 /** @internal What all commands of an aggregate share. */
 export interface Shared<S, T> {
   readonly cluster: Cluster;
+  readonly appender: Appender;
   readonly queues: Queues;
   readonly erasures: ErasureWatch;
   readonly fold: Fold<S, T>;
@@ -32,6 +41,11 @@ export interface Shared<S, T> {
 
 /** @internal One command of an aggregate (rules T18 and T19). It holds the stream's permit to read and to decide. */
 export class CommandCall<S, T> {
+  /** Whether the position that the call has returned is that of an earlier command with its key. */
+  isRepeat = false;
+  /** Whether the caller gets the state of the last decision, so that no later event may be folded into it. */
+  givesStateAway = false;
+  readonly #key: CommandKey | undefined;
   readonly #calledAt = tick();
   readonly #stream: KeptStream<S>;
   #deadline: number;
@@ -47,18 +61,21 @@ export class CommandCall<S, T> {
     private readonly command: Command<S, T>,
     private readonly options: CommandOptions,
   ) {
+    requireKnown(options, ['headers', 'key', 'signal']);
+    requireWholeNames([stream], 'an aggregate');
+    this.#key = options.key == null ? undefined : new CommandKey(options.key, [stream], options.signal);
     this.#stream = shared.cache.of(stream);
     this.#deadline = shared.cluster.deadline();
   }
 
   async run(): Promise<Position | undefined> {
-    const { cluster, queues } = this.shared;
+    const { cluster, queues, fold } = this.shared;
     for (;;) {
       const permit = new Permit(queues, [this.#stream.name]);
       try {
         // The holder may be loading a long stream, which all who pass it would load too.
         await permit.waitUpTo(cluster.timeout / 2, [this.options.signal, cluster.closed]);
-        const end = await this.#attempt(permit);
+        const end = await (fold.copy && !this.#key ? this.#attemptInBatch(permit) : this.#attemptAfterRead(permit));
         if (end instanceof Position) return end;
         if (end === 'again') continue;
         if (this.#declined?.failure) throw this.#declined.failure.error;
@@ -69,7 +86,38 @@ export class CommandCall<S, T> {
     }
   }
 
-  async #attempt(permit: Permit): Promise<Position | 'declined' | 'again'> {
+  /** Only a read gives the state after this command. So the command keeps its permit until it has its outcome. */
+  async #attemptAfterRead(permit: Permit): Promise<Position | 'declined' | 'again'> {
+    const { cluster, appender, fold } = this.shared;
+    const { signal } = this.options;
+    const [stream, key] = [this.#stream, this.#key];
+    await unlessAborted([signal], async () => stream.last?.outcome);
+    const kept = await this.#read();
+    const first = key && kept.keys.get(key.text);
+    this.isRepeat = first !== undefined;
+    let append: EncodedAppend | undefined;
+    try {
+      if (first) return first.position;
+      [append] = await this.#decide(kept.state, permit) ?? [];
+    } finally {
+      if (fold.copy || !this.givesStateAway) stream.replace(kept, true);
+    }
+    if (append === undefined) return kept.hasErased && await key?.isTaken(cluster, appender) ? 'again' : 'declined';
+    const conditions = encodeConditions({ ifUnchanged: { streams: [stream.name], next: kept.next } }, undefined);
+    try {
+      return await appender.append({ ...append, conditions }, key?.text, signal);
+    } catch (error) {
+      if (key && error instanceof KeyReusedError) await key.onReused(error, kept.hasErased);
+      else if (!isOutdated(error)) throw error;
+      else {
+        this.#conflict = error;
+        if (this.#decisions > 1) await pause(conflictPauseMillis(this.#decisions - 1), signal);
+      }
+      return 'again';
+    }
+  }
+
+  async #attemptInBatch(permit: Permit): Promise<Position | 'declined' | 'again'> {
     const { signal } = this.options;
     const stream = this.#stream;
     const mark = this.#usable()?.mark;
@@ -77,7 +125,10 @@ export class CommandCall<S, T> {
       stream.check(await this.shared.erasures.after(this.#calledAt, stream.name, signal));
     }
     let kept = this.#usable();
-    if (kept === undefined || kept.mark.askedAt < this.#calledAt) stream.replace(kept = await this.#read());
+    if (kept === undefined || kept.mark.askedAt < this.#calledAt) {
+      if (stream.isStale && stream.conflicts > 1) await pause(conflictPauseMillis(stream.conflicts - 1), signal);
+      stream.replace(kept = await this.#read());
+    }
     signal?.throwIfAborted();
 
     const { last } = stream;
@@ -108,18 +159,22 @@ export class CommandCall<S, T> {
 
   async #read(): Promise<KeptState<S>> {
     const { fold, cache } = this.shared;
-    const { kept, isStale, conflicts } = this.#stream;
-    if (isStale && conflicts > 1) await pause(conflictPauseMillis(conflicts - 1), this.options.signal);
-    if (kept?.mark.lastErasure !== undefined) {
-      const extended = await fold.extend(this.#pages, kept);
-      cache.onRead(extended?.state !== kept.state);
-      if (extended !== undefined) return extended;
-      this.#stream.replace(undefined);
-    }
-    return fold.load(this.#pages);
+    const stream = this.#stream;
+    const kept = stream.kept?.mark.lastErasure === undefined ? undefined : stream.kept;
+    // A state that is folded in place has one user at a time. It is not put back if the fold throws.
+    if (!fold.copy) stream.replace(undefined);
+    const keep = (progress: KeptState<S>) => {
+      // Another command may have passed this one, and got further.
+      if (stream.kept === undefined || stream.kept === kept) stream.replace(progress, true);
+    };
+    const read = await fold.read({ stream: stream.name, pages: this.#pages, keep }, kept);
+    if (kept) cache.onRead(read.state !== kept.state);
+    return read;
   }
 
-  readonly #pages: Pages = (from) => {
+  readonly #pages: Source<S>['pages'] = (from) => {
+    // The state that a load replaces may hold erased data, so it goes even if the load fails.
+    if (from === undefined) this.#stream.replace(undefined);
     const { cluster } = this.shared;
     const cursor = new Cursor(cluster, [this.#stream.name], from, undefined, true);
     // The time that the command has waited counts against the first page.
@@ -136,13 +191,13 @@ export class CommandCall<S, T> {
     this.#countDecision();
     const { fold } = this.shared;
     const { name } = this.#stream;
-    const copy = fold.copy(on);
+    const copy = fold.copy ? fold.copy(on) : on;
     try {
       const values = requireValues(await permit.decide(() => this.command(copy)) ?? []);
       this.#declined = values.length === 0 ? { on } : undefined;
       if (this.#declined) return undefined;
       const placed = values.map((each) => inStreams(each, [name]));
-      const append = encodeAppend(fold.codec, placed, this.options);
+      const append = encodeAppend(fold.codec, this.#key?.stamp(placed) ?? placed, this.options);
       warnIfStray(this.shared.cluster, [name], placed);
       return [append, fold.after(on, name, append)];
     } catch (error) {
@@ -154,7 +209,8 @@ export class CommandCall<S, T> {
   /** A long load does not use up the time for conflicts. However slow the function is, it gets a second attempt. */
   #countDecision(): void {
     if (++this.#decisions === 1) this.#deadline = this.shared.cluster.deadline();
-    if (this.#decisions <= 2 || loopTime() <= this.#deadline) return;
+    // A refusal of the key is no conflict, and has a limit of its own.
+    if (this.#decisions <= 2 + (this.#key?.refusals ?? 0) || loopTime() <= this.#deadline) return;
     this.#conflict ??= new ConflictError(`'${this.#stream.name}' has changed under each decision`, []);
     throw this.#conflict;
   }

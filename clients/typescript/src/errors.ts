@@ -42,6 +42,17 @@ export class UnknownOutcomeError extends SynodError {
   override name = 'UnknownOutcomeError';
 }
 
+/** An earlier command with the same key has written its events. This call has written nothing. */
+export class RepeatedCommandError extends SynodError {
+  static { brand(this, 'RepeatedCommandError'); }
+  override name = 'RepeatedCommandError';
+
+  /** @param position that of the earlier command; undefined if its events are erased, or were not read */
+  constructor(readonly position: Position | undefined) {
+    super(`a command with this key is already in the log${position ? `, at ${position.toString()}` : ''}`);
+  }
+}
+
 /** No host gave a current answer in time. The message says what each host did. */
 export class UnavailableError extends SynodError {
   static { brand(this, 'UnavailableError'); }

@@ -1,4 +1,5 @@
 import { encodeConditions, type EncodedAppend } from './append.js';
+import type { UsedKeys } from './command-key.js';
 import { type ErasureMark, isUnbroken, tick } from './erasure-watch.js';
 import { isOutdated } from './errors.js';
 import { Position } from './position.js';
@@ -6,10 +7,12 @@ import { Position } from './position.js';
 const SHARED_VALUES_MAX = 1000;
 const SHARED_CHARS_MAX = 64 << 10;
 
-/** The state of a stream before a position. Nobody changes the state's object. */
+/** The state of a stream before a position. Nobody changes the state's object while a stream keeps it. */
 export interface KeptState<S> {
   readonly state: S;
   readonly next: Position;
+  readonly keys: UsedKeys;
+  readonly hasErased: boolean;
   /** The state reflects all erasures up to this mark. */
   readonly mark: ErasureMark;
   /** It reflects all values that were acknowledged anywhere before this tick. */
@@ -68,9 +71,9 @@ export class KeptStream<S> {
     else this.replace(undefined);
   }
 
-  replace(kept: KeptState<S> | undefined): void {
+  replace(kept: KeptState<S> | undefined, isStale = false): void {
     this.kept = kept;
-    this.isStale = false;
+    this.isStale = isStale;
     this.#dropFrom(0);
   }
 

@@ -13,11 +13,11 @@ import {
 } from './erasure.js';
 import { ErasureWatch } from './erasure-watch.js';
 import { InvalidRequestError } from './errors.js';
-import { Fold } from './fold.js';
+import { type AggregateEvent, Fold } from './fold.js';
 import type { Position } from './position.js';
 import { NoSuchServiceError } from './problems.js';
 import { StateCache } from './state-cache.js';
-import { copyState } from './state-copy.js';
+import { checkedCopier } from './state-copy.js';
 import { Stream } from './stream.js';
 import { type ListOptions, listStreams, type StreamPage } from './stream-list.js';
 import { Tokens, type TokenSupplier } from './tokens.js';
@@ -144,20 +144,49 @@ export class Log<T> {
   }
 
   /**
-   * Returns an aggregate, whose commands decide on kept states instead of reading their streams.
+   * Returns an aggregate, whose commands decide on kept states, and read only what is new. A state may be of any kind,
+   * since it is never copied.
+   *
+   * @param initial makes a new state for a stream without events
+   * @param evolve returns the state after an event. It may change its argument, and should have no other effects
+   * @param options `ifErased` takes the place of `initial` for a stream of which any event is erased
+   */
+  aggregateFrom<S>(
+    initial: () => S, evolve: (state: S, event: AggregateEvent<T>) => S,
+    options: { readonly ifErased?: (() => S) | undefined } = {},
+  ): Aggregate<S, T> {
+    requireKnown(options, ['ifErased']);
+    const { ifErased = initial } = options;
+    if ([initial, evolve, ifErased].some((each) => typeof each !== 'function')) {
+      throw new InvalidRequestError('aggregateFrom needs functions that make a state, such as () => 0, and a fold');
+    }
+    return this.#aggregateOf(new Fold(this.#codec, initial, options.ifErased, evolve));
+  }
+
+  /**
+   * Returns an aggregate that gives its functions copies of the state. Commands without keys that wait for one stream
+   * share an append, and an event that cannot be folded is not written. Prefer {@link aggregateFrom}: a copy has no
+   * getters, and is not identical to any constant.
    *
    * @param initial the state of a stream without events
    * @param evolve returns the state after an event. It may change its argument, and should have no other effects
    */
   aggregate<S>(initial: S, evolve: (state: S, event: T) => S, options: AggregateOptions<S> = {}): Aggregate<S, T> {
     requireKnown(options, ['ifErased', 'copy']);
-    const { ifErased, copy = copyState<S> } = options;
-    const erased = ifErased === undefined ? undefined : { state: copy(ifErased) };
+    const { ifErased, copy = checkedCopier<S>() } = options;
+    const maker = (state: S) => () => copy(state);
+    const erased = ifErased === undefined ? undefined : maker(copy(ifErased));
+    return this.#aggregateOf(
+      new Fold(this.#codec, maker(copy(initial)), erased, (state, { value }) => evolve(state, value), copy));
+  }
+
+  #aggregateOf<S>(fold: Fold<S, T>): Aggregate<S, T> {
     return new Aggregate({
+      appender: this.#appender,
       cluster: this.#cluster,
       queues: this.#queues,
       erasures: this.#erasures,
-      fold: new Fold(this.#codec, copy(initial), erased, evolve, copy),
+      fold,
       cache: new StateCache<S>((append) => this.#appender.append(append, undefined, undefined)),
     });
   }

@@ -31,6 +31,9 @@ export class LimitError extends InvalidRequestError {}
 /** The log's protocol level is too low for the call. */
 export class NotUpgradedError extends LimitError {}
 
+/** The idempotency key stands for other values, which are in the log or under way. */
+export class KeyReusedError extends InvalidRequestError {}
+
 /** A claim is refused, because another owner's lease lasts. */
 export class OwnedError extends SynodError {}
 
@@ -93,7 +96,9 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
       return new AuthError(message);
     case 'too-large': case 'too-many-consumers':
       return new LimitError(message);
-    case 'bad-request': case 'bad-idempotency-key': case 'key-of-another-value':
+    case 'key-of-another-value':
+      return new KeyReusedError(message);
+    case 'bad-request': case 'bad-idempotency-key':
       return new InvalidRequestError(message);
     case 'not-found': case 'method-not-allowed': case 'no-store':
       return new Failure('absent', message);

@@ -1,16 +1,18 @@
 import {
-  encodeAppend, type EncodedAppend, inStreams, type Labels, requireKnown, requireValues, requireWholeNames,
-  type Values,
+  encodeAppend, type EncodedAppend, inStreams, requireKnown, requireValues, requireWholeNames, type Values,
 } from './append.js';
 import type { Appender } from './appender.js';
 import { loopTime } from './clock.js';
 import type { Cluster } from './cluster.js';
 import type { Codec } from './codec.js';
+import type { CommandOptions } from './command.js';
+import { CommandKey, noteKeys } from './command-key.js';
 import type { Page, Start } from './cursor.js';
 import { type Decoded, decodeEntry, type Entry } from './entry.js';
 import { isOutdated, LogGoneError } from './errors.js';
 import { Follower, type FollowOptions } from './follower.js';
-import { Position } from './position.js';
+import type { Position } from './position.js';
+import { KeyReusedError } from './problems.js';
 import { HistoryReader } from './raw-history.js';
 import { readLast } from './read-last.js';
 import { conflictPauseMillis, pause } from './signals.js';
@@ -38,14 +40,6 @@ export interface History<T> {
   readonly hasErased?: boolean;
 }
 
-/** How one attempt of an update has ended without appending. */
-interface Unwritten {
-  /** Absent if the function has returned no values. */
-  readonly failure?: { readonly error: unknown };
-  /** Whether the log has refused the condition, so that a newer history may help. */
-  readonly isOutdated?: boolean;
-}
-
 export interface ReadOptions {
   /**
    * Where to begin. The default is the beginning of the log, with a `LogGoneError` if retention may have dropped values
@@ -56,7 +50,7 @@ export interface ReadOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-export type UpdateOptions = ReadOptions & Pick<Labels, 'headers'>;
+export type UpdateOptions = ReadOptions & Pick<CommandOptions, 'headers' | 'key'>;
 
 /** Returns the values to append; none or undefined to append nothing. */
 export type Decide<T> = (history: History<T>) => Values<T> | undefined | PromiseLike<Values<T> | undefined>;
@@ -109,14 +103,16 @@ export class Stream<T> {
    * `from: 'earliest'`.
    *
    * A history has every value that was acknowledged to any client before this call, and no value whose erasure was.
-   * Updates of one stream take turns.
+   * Updates of one stream take turns. A repeat under a `key` returns the first position, and does not call `decide`.
    *
    * @returns the position of the first value; undefined if `decide` returned none
+   * @throws RepeatedCommandError if the first update under the `key` is erased, or lies before the history
    * @throws ConflictError if conflicts go on for the connection's timeout; any error of a read, an append or `decide`
    */
   async update(decide: Decide<T>, options: UpdateOptions = {}): Promise<Position | undefined> {
-    requireKnown(options, ['from', 'signal', 'headers']);
+    requireKnown(options, ['from', 'signal', 'headers', 'key']);
     const { from, signal } = options;
+    const key = options.key == null ? undefined : new CommandKey(options.key, this.names, signal);
     const reader = new HistoryReader(this.cluster, this.names, from, signal);
     const firstDeadline = this.cluster.deadline();
     const permit = new Permit(this.queues, requireWholeNames(this.names, 'update'));
@@ -128,47 +124,47 @@ export class Stream<T> {
       let known = await reader.read(from, firstDeadline);
       const deadline = loopTime() + leftMillis;
       const decoded: Decoded<T> = new WeakMap();
-      const decideOn = (page: Page) => {
-        const history = this.#decode(page, decoded);
-        return permit.decide(() => decide(history));
-      };
-      for (let conflicts = 0; ; conflicts++) {
-        const outcome = await this.#attempt(known, decideOn, options);
-        if (outcome instanceof Position) return outcome;
-        if (outcome.failure === undefined) return undefined;
-        const { error } = outcome.failure;
-        if (!outcome.isOutdated) throw error;
-        // However slow the function was, it gets a second attempt.
-        if (conflicts > 0) {
-          if (error instanceof LogGoneError || loopTime() > deadline) throw error;
-          await pause(conflictPauseMillis(conflicts), signal);
+      for (let conflicts = 0; ; known = await reader.refresh(known)) {
+        const first = key && noteKeys(known).get(key.text);
+        if (first) return first.position;
+        const isPartial = known.hasErased || !known.isComplete || (from ?? 'earliest') !== 'earliest';
+        const isHiddenRepeat = async () => isPartial && key?.isTaken(this.cluster, this.appender);
+        let append: EncodedAppend | undefined;
+        try {
+          const history = this.#decode(known, decoded);
+          append = this.#encode(await permit.decide(() => decide(history)) ?? [], known.next, options, key);
+        } catch (error) {
+          if (await isHiddenRepeat()) continue;
+          throw error;
         }
-        known = await reader.refresh(known);
+        if (append === undefined) {
+          if (await isHiddenRepeat()) continue;
+          return undefined;
+        }
+        try {
+          return await this.appender.append(append, key?.text, signal);
+        } catch (error) {
+          if (key && error instanceof KeyReusedError) await key.onReused(error, isPartial);
+          else if (!isOutdated(error)) throw error;
+          // However slow the function was, it gets a second attempt.
+          else if (conflicts++ > 0) {
+            if (error instanceof LogGoneError || loopTime() > deadline) throw error;
+            await pause(conflictPauseMillis(conflicts - 1), signal);
+          }
+        }
       }
     } finally {
       permit.leave();
     }
   }
 
-  async #attempt(
-    known: Page, decide: (page: Page) => ReturnType<Decide<T>>, options: UpdateOptions,
-  ): Promise<Position | Unwritten> {
-    let append: EncodedAppend;
-    try {
-      const values = requireValues(await decide(known) ?? []);
-      if (values.length === 0) return {};
-      const placed = values.map((each) => inStreams(each, this.names));
-      append = encodeAppend(this.codec, placed,
-        { headers: options.headers, ifUnchanged: { streams: this.names, next: known.next } });
-      warnIfStray(this.cluster, this.names, placed);
-    } catch (error) {
-      return { failure: { error } };
-    }
-    try {
-      return await this.appender.append(append, undefined, options.signal);
-    } catch (error) {
-      return { failure: { error }, isOutdated: isOutdated(error) };
-    }
+  #encode(values: Values<T>, next: Position, { headers }: UpdateOptions, key?: CommandKey): EncodedAppend | undefined {
+    if (requireValues(values).length === 0) return undefined;
+    const placed = values.map((each) => inStreams(each, this.names));
+    const ifUnchanged = { streams: this.names, next };
+    const append = encodeAppend(this.codec, key?.stamp(placed) ?? placed, { headers, ifUnchanged });
+    warnIfStray(this.cluster, this.names, placed);
+    return append;
   }
 
   #decode({ values: raw, next, isComplete, hasErased }: Page, decoded?: Decoded<T>): History<T> {

@@ -1,3 +1,4 @@
+import { randomHex } from './append.js';
 import type { Cluster } from './cluster.js';
 import {
   ConflictError, InvalidRequestError, messageOf, NotSubmittedError, OtherLogError, UnavailableError,
@@ -11,8 +12,7 @@ import { type Place, SubmitSocket } from './submit-socket.js';
 /** Gets single appends into the log exactly once, by repeating each under one idempotency key until it is answered. */
 export class Submitter {
   /** The service makes `KEYS:NUMBER` the key of each append on the WebSocket. */
-  readonly #keys = Array.from(crypto.getRandomValues(new Uint8Array(16)),
-    (byte) => byte.toString(16).padStart(2, '0')).join('');
+  readonly #keys = randomHex(16);
   readonly #sockets = new Map<string, SubmitSocket>();
   #number = 0;
 
