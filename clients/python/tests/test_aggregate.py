@@ -227,9 +227,11 @@ def test_the_update_of_a_stream_decodes_only_what_is_new_or_changeable(url: str,
     assert (decoded, stored.values()[3]) == (["old", [], [], "new"], ["old", [], "new"])
 
 
-def test_t18_a_used_key_confirms_no_outdated_state(log: Log[Any], lists: Lists) -> None:
-    log.append("paid", streams="s", key="k")
-    assert lists.decide("s", lambda state: (state, Append("paid", key="k"))) == [0, "paid"]
+def test_t18_a_used_key_confirms_no_outdated_state(stored: MockLog, lists: Lists) -> None:
+    add(stored, "rival")
+    add(stored, "paid", "k")
+    assert lists.decide("s", lambda state: (state, Append("paid", key="k"))) == [0, "rival"]
+    assert lists.read("s") == [0, "rival", "paid"]
 
 
 def test_t19_a_refusal_that_an_outdated_state_has_caused_does_not_count(lists: Lists, stored: MockLog) -> None:

@@ -13,10 +13,12 @@ from ._errors import (
     LogGoneError,
     NotSubmittedError,
     OtherLogError,
+    RepeatedCommandError,
     SynodError,
     UnavailableError,
     UnknownOutcomeError,
 )
+from ._fold import AggregateEvent
 from ._history import Entry, History, StreamPage, StreamSummary
 from ._plain import Aggregate, Consumer, Follower, Log, Receipt, Stream, connect
 from ._position import Position
@@ -26,6 +28,7 @@ __all__ = [
     "JSON",
     "TEXT",
     "Aggregate",
+    "AggregateEvent",
     "Append",
     "AuthError",
     "Codec",
@@ -44,6 +47,7 @@ __all__ = [
     "OtherLogError",
     "Position",
     "Receipt",
+    "RepeatedCommandError",
     "Stream",
     "StreamPage",
     "StreamSummary",

@@ -106,6 +106,11 @@ def check_name(kind: str, name: str) -> None:
         )
 
 
+def check_key(key: str) -> None:
+    if not isinstance(key, str) or not _KEY.fullmatch(key):
+        raise InvalidRequestError("a key has 1 to 64 characters of printable ASCII, without spaces")
+
+
 def check_whole_streams(streams: Iterable[str]) -> None:
     for stream in streams:
         check_name("stream", stream)
@@ -138,8 +143,8 @@ def encode(codec: Codec[T], append: Append[T], move: Move | None = None) -> Enco
     count = len(append.values)
     if count > VALUES_MAX or (count == 0 and move is None):
         raise InvalidRequestError(f"an append has 1 to {VALUES_MAX} values, and this one has {count}")
-    if append.key is not None and not _KEY.fullmatch(append.key):
-        raise InvalidRequestError("a key has 1 to 64 characters of printable ASCII, without spaces")
+    if append.key is not None:
+        check_key(append.key)
     values = ",".join([_value_json(codec, value, append) for value in append.values])
     rest = conditions_json(append.conditions, move) if append.conditions or move else ""
     return Encoded(values, count, rest, append.key)

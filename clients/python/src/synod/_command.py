@@ -4,14 +4,17 @@ import asyncio
 import copy
 import random
 from collections.abc import Awaitable, Callable
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, replace
 from time import monotonic
 from typing import Generic, TypeAlias, TypeVar
 
-from ._append import Append, check_whole_streams, encode, in_streams
+from ._append import Append, Encoded, check_whole_streams, encode, in_streams
+from ._command_key import CommandKey, repeated
 from ._erasure_watch import tick
 from ._errors import ConflictError, InvalidRequestError, LogGoneError, OtherLogError, UnknownOutcomeError
-from ._fold import Fold
+from ._fold import Fold, Load
+from ._history import is_immutable, values_before
 from ._kept import Batch, Decided, KeptState, KeptStream, StateCache
 from ._position import Position, further
 from ._reader import Pages, Reader
@@ -29,29 +32,37 @@ Decision: TypeAlias = tuple[R, Append[T] | None]
 class _Basis(Generic[S]):
     """What a command decides on: the kept state, or the state that a batch will leave."""
 
+    kept: KeptState[S]
     state: S
-    batch: Batch[S] | None
-    current_at: int
+    batch: Batch[S] | None = None
 
 
 class Command(Generic[S, T]):
-    """One call. It holds the stream's permit to read and to decide, but not while it waits for its append."""
+    """One call. It holds the stream's permit to read and to decide, but not while it waits for its append.
+
+    A state that is folded in place has one user at a time: the command takes it out of the cache until it has decided.
+    """
 
     _cache: StateCache[S]
     _stream: KeptStream[S]
+    _called_at: int
+    _attempts: int
 
-    def __init__(self, session: Session[T], fold: Fold[S, T], name: str) -> None:
+    def __init__(self, session: Session[T], fold: Fold[S, T], name: str, key: str | None) -> None:
         check_whole_streams([name])
         self._session = session
         self._bridge = session.bridge
         self._timeout = session.cluster.timeout
         self._fold = fold
         self._name = name
-        self._called_at = tick()
+        self._key = None if key is None else CommandKey(session, key, (name,))
+        self._load = Load(fold, name, session.bridge)
         self._deadline = monotonic() + self._timeout
-        self._attempts = 0
         self._is_alone = False
-        self._has_key = False
+        self._has_key = key is not None
+        self._is_repeat = False
+        self._gives_state_away = False
+        self._written: Batch[S] | None = None
         self._conflict: BaseException | None = None
         self._declined: _Basis[S] | None = None
         """The basis of the last decision, if that has written nothing or has raised."""
@@ -65,10 +76,34 @@ class Command(Generic[S, T]):
             if not isinstance(decision, tuple) or len(decision) != 2:
                 raise InvalidRequestError("the function must return a pair of its result, and an Append or None")
             results[:] = [decision[0]]
+            self._gives_state_away = self._fold.is_in_place and decision[0] is state and not is_immutable(state)
             return decision[1]
 
-        await self._run(decide)
+        position = await self._run(decide)
+        if self._key:
+            if self._is_repeat:
+                raise repeated(self._key.text, position)
+        elif position and self._written and (key := self._written.last.append.key):
+            await self._find_first_result(decide, self._written, position, key)
         return results[0]
+
+    async def _find_first_result(
+        self, decide: Callable[[S], Awaitable[Append[T] | None]], batch: Batch[S], at: Position, key: str
+    ) -> None:
+        """Decides again on the state before an append with its own key, if an earlier call may have written it."""
+        try:
+            if await self._bridge.run(self._is_next(batch.since, at)):
+                return
+            before = await self._load.run(self._pages, None, at)
+        except Exception as error:
+            raise UnknownOutcomeError(f"the append is at {at}, but its result is not known: {error}") from error
+        try:
+            append = None if before.has_erased else checked(await decide(before.state))
+            if append and append.key == key and self._encode(append).values == batch.last.append.values:
+                return
+        except Exception as error:
+            raise repeated(key, at) from error
+        raise repeated(key, at)
 
     async def update(self, function: Callable[[S], Append[T] | Awaitable[Append[T] | None] | None]) -> Position | None:
         async def decide(state: S) -> Append[T] | None:
@@ -77,24 +112,42 @@ class Command(Generic[S, T]):
         return await self._run(decide)
 
     async def _run(self, decide: Callable[[S], Awaitable[Append[T] | None]]) -> Position | None:
+        return await (self._key.run(lambda: self._call(decide)) if self._key else self._call(decide))
+
+    async def _call(self, decide: Callable[[S], Awaitable[Append[T] | None]]) -> Position | None:
+        self._called_at, self._attempts = tick(), 0
         while True:
+            self._gives_state_away = False
             permit = Permit(self._session.queues, (self._name,), self._bridge.loop)
             try:
                 begun = await self._bridge.run(self._begin(permit))
                 basis = begun if isinstance(begun, _Basis) else await self._read(begun)
-                if decided := await self._decision(decide, basis, permit):
+                first = self._key.find(basis.kept.keys, is_partial=basis.kept.has_erased) if self._key else None
+                if not first and (decided := await self._decision(decide, basis, permit)):
                     if position := await self._bridge.run(self._write(basis, decided, permit)):
                         return position
                 elif await self._bridge.run(self._is_confirmed(basis, permit)):
+                    self._is_repeat = first is not None
+                    if first:
+                        return first
+                    if self._key:
+                        await self._key.check_unused(basis.kept.next.log)
                     if self._raised is not None:
                         raise self._raised
                     return None
+            except BaseException:
+                # A closed loop has no further commands.
+                with suppress(RuntimeError):
+                    self._bridge.loop.call_soon_threadsafe(self._put_back)
+                raise
             finally:
                 permit.leave()
 
     async def _read(self, old: KeptState[S] | None) -> _Basis[S]:
-        new = await self._fold.extend(self._bridge, self._pages(old.next), old) if old else None
-        return await self._bridge.run(self._keep(old, new or await self._fold.load(self._bridge, self._pages)))
+        new = await self._load.run(self._pages, old)
+        if not self._fold.is_in_place:
+            await self._bridge.run(self._keep(old, new))
+        return _Basis(new, new.state)
 
     def _pages(self, start: Position | None) -> Pages:
         # The time that the command has waited counts against the first page.
@@ -114,15 +167,23 @@ class Command(Generic[S, T]):
                 append = checked(await decide(state))
             if append is None:
                 return None
-            placed = in_streams(append, (self._name,))
-            encoded = encode(self._session.codec, placed)
-            self._session.strays.check((self._name,), placed)
+            encoded = self._encode(append)
             after = self._fold.after(basis.state, self._name, encoded)
         except Exception as error:
             self._raised = error
             return None
         self._declined = None
-        return Decided(encoded, append.conditions, after, not (self._is_alone or append.key or append.conditions))
+        hides_state = self._fold.is_in_place or encoded.key is not None
+        is_shared = not (self._is_alone or hides_state or append.conditions)
+        return Decided(encoded, append.conditions, after, is_shared, hides_state)
+
+    def _encode(self, append: Append[T]) -> Encoded:
+        placed = in_streams(append, (self._name,))
+        if self._key:
+            self._key.stamp(placed)
+        encoded = encode(self._session.codec, placed)
+        self._session.strays.check((self._name,), placed)
+        return encoded
 
     def _count_attempt(self) -> None:
         """A long load does not use up the time for conflicts. However slow the function is, it gets a second try."""
@@ -148,40 +209,60 @@ class Command(Generic[S, T]):
             kept = await self._usable()
         if kept and kept.mark.asked_at > self._called_at:
             batch = stream.last
-            return _Basis(batch.last.after if batch else kept.state, batch, kept.current_at)
+            return _Basis(kept, batch.last.after if batch else kept.state, batch)
         if stream.is_stale and stream.conflicts > 1:
             # Writers that collide twice in a row must get out of step.
             await asyncio.sleep(random.uniform(0, min(0.001 * 2 ** min(stream.conflicts - 1, 8), 0.2)))
-        return stream.kept if stream.kept and stream.kept.mark.last_erasure is not None else None
+        old = stream.kept if stream.kept and stream.kept.mark.last_erasure is not None else None
+        if self._fold.is_in_place:
+            self._load.progress = old
+            stream.reset(None)
+        return old
+
+    def _put_back(self) -> None:
+        progress, self._load.progress = self._load.progress, None
+        if progress and not self._gives_state_away:
+            self._stream.offer(progress)
 
     async def _usable(self) -> KeptState[S] | None:
         """Returns the kept state, unless the command should read first."""
         stream = self._stream
         while stream.last and stream.last.hides_state:
             await stream.last.settled.wait()
-        if stream.kept is None or stream.is_stale:
+        if stream.kept is None or stream.is_stale or self._fold.is_in_place:
             return None
         prefers_read = stream.last is None and (self._declined or self._has_key or self._cache.prefers_read)
         return None if prefers_read and stream.kept.current_at < self._called_at else stream.kept
 
-    async def _keep(self, old: KeptState[S] | None, new: KeptState[S]) -> _Basis[S]:
+    async def _keep(self, old: KeptState[S] | None, new: KeptState[S]) -> None:
         if old:
             self._cache.on_read(was_needed=new.state is not old.state)
         self._stream.reset(new)
-        return _Basis(new.state, None, new.current_at)
+        self._load.progress = None
+
+    async def _is_next(self, since: Position, at: Position) -> bool:
+        """Returns whether the state that ends at `since` is also the state just before `at`."""
+        if at <= (end := replace(since, log=at.log)):
+            return at == end
+        page = await Reader(self._session.cluster, (self._name,)).read(since)
+        return not values_before(page, at).values and not page.has_known_erasure
 
     async def _is_confirmed(self, basis: _Basis[S], permit: Permit) -> bool:
+        self._put_back()
         permit.leave()
         self._cache.on_read(was_needed=True)
         if basis.batch is None:
-            return basis.current_at > self._called_at
+            return basis.kept.current_at > self._called_at
         await basis.batch.settled.wait()
         # Another client's value may follow an append that was sent before the call, and precede the call.
         return isinstance(basis.batch.outcome, Position) and basis.batch.sent_at > self._called_at
 
     async def _write(self, basis: _Basis[S], decided: Decided[S], permit: Permit) -> Position | None:
         """Returns `None` if the command must decide again."""
-        if not self._stream.is_at(basis.state):
+        if self._fold.is_in_place:
+            self._load.progress = None
+            self._stream.reset(basis.kept)
+        elif not self._stream.is_at(basis.state):
             return None
         if decided.append.key and not self._stream.confirms_after(self._called_at):
             # A used key is judged before the condition (rule T4), which therefore may not notice an outdated state.
@@ -191,6 +272,8 @@ class Command(Generic[S, T]):
                 await last.settled.wait()
             return None
         batch, offset = self._stream.add(decided)
+        if self._gives_state_away:
+            self._stream.reset(None)
         permit.leave()
         try:
             await batch.settled.wait()
@@ -198,9 +281,12 @@ class Command(Generic[S, T]):
             self._stream.withdraw(batch)
             raise
         if not isinstance(batch.outcome, BaseException):
+            self._written = batch
             return batch.outcome and further(batch.outcome, offset)
         # Commands share the error, whose traceback would grow with each raise.
         error = copy.copy(batch.outcome)
+        if self._key:
+            self._key.check_refusal(error)
         if self._is_outdated(error, decided):
             self._conflict = error
         elif isinstance(error, UnknownOutcomeError) or self._is_alone or monotonic() > self._deadline:

@@ -51,6 +51,13 @@ class UnknownOutcomeError(SynodError):
     """The append may be in the log, or may still get there. Repeating it is safe only under a key of your own."""
 
 
+class RepeatedCommandError(SynodError):
+    """An earlier call with this key has written its events. This call has written nothing, and has no result."""
+
+    position: Position | None = None
+    """The position of the earlier append, or `None` if its events are erased or lie before what the call has read."""
+
+
 class UnavailableError(SynodError):
     """No host has served a read in time."""
 

@@ -1,102 +1,161 @@
 """How the states of an aggregate follow from events. It runs in the caller's thread, and holds one page at a time."""
 
 import json
-from collections.abc import Callable
-from dataclasses import replace
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, replace
+from functools import partial
 from types import CoroutineType, EllipsisType
-from typing import Generic, TypeVar
+from typing import Any, Generic, TypeVar
 
 from ._append import Encoded
 from ._codec import Codec
+from ._copier import Copier
 from ._erasure_watch import ErasureMark, tick
 from ._errors import InvalidRequestError, LogGoneError, OtherLogError
-from ._history import Page, data_of, decode
+from ._history import Page, data_of, decode, values_before
 from ._kept import KeptState
 from ._position import Position
 from ._reader import Pages
 from ._session import Bridge
+from ._used_keys import UsedKeys
 
 S = TypeVar("S")
 T = TypeVar("T")
 
 
+@dataclass(frozen=True, slots=True)
+class AggregateEvent(Generic[T]):
+    """An event of the log, as the fold of `Log.aggregate_from` gets it."""
+
+    stream: str
+    """The stream whose state is being folded, which is one of `streams`."""
+    position: Position
+    streams: tuple[str, ...]
+    headers: Mapping[str, str]
+    value: T
+
+
 class Fold(Generic[S, T]):
+    """Without a copier, it changes states in place, and `evolve` gets an `AggregateEvent` instead of a value."""
+
     def __init__(
         self,
         codec: Codec[T],
-        initial: S,
-        evolve: Callable[[S, T], S],
-        if_erased: S | EllipsisType,
-        copy: Callable[[S], S],
+        evolve: Callable[[S, Any], S],
+        initial: Callable[[], S],
+        if_erased: Callable[[], S] | None = None,
+        *,
+        copier: Copier[S] | None = None,
     ) -> None:
         self._codec = codec
         self._evolve = evolve
-        self._copy = copy
-        self._initials = [self.copy(one) for one in (initial, if_erased) if not isinstance(one, EllipsisType)]
-        """The last is that of a stream with an erased event."""
+        self._copier = copier
+        self.is_in_place = copier is None
+        self.initials = [initial] if if_erased is None else [initial, if_erased]
+        """The last makes the state of a stream with an erased event."""
+        if not all(map(callable, self.initials)):
+            raise InvalidRequestError("aggregate_from needs a function that makes the initial state, such as `list`")
+        self._may_be_none = any(make() is None for make in self.initials)
 
     def copy(self, state: S) -> S:
-        try:
-            return self._copy(state)
-        except Exception as error:
-            raise InvalidRequestError(f"the aggregate's function `copy` cannot copy a state: {error}") from error
+        return self._copier(state) if self._copier else state
 
     def after(self, state: S, stream: str, append: Encoded) -> S:
-        """Folds a decision from its bytes, so that the kept state is the one that a read would give."""
-        state = self.copy(state)
-        for raw in json.loads(f"[{append.values}]"):
-            if stream in raw["streams"]:
-                state = self._step(state, self._codec.decode(data_of(raw)))
+        """Folds a decision from its bytes, so that the kept state is the one that a read would give.
+
+        A fold in place only checks that it can decode the events, since it could not undo them after a conflict.
+        """
+        own = [self._codec.decode(data_of(raw)) for raw in json.loads(f"[{append.values}]") if stream in raw["streams"]]
+        return state if self.is_in_place else self.over(self.copy(state), own)
+
+    def events(self, stream: str, page: Page) -> list[Any]:
+        entries = (decode(self._codec, page.next.log, raw) for raw in page.values)
+        if self.is_in_place:
+            return [AggregateEvent(stream, one.position, one.streams, one.headers, one.value) for one in entries]
+        return [one.value for one in entries]
+
+    def over(self, state: S, events: list[Any]) -> S:
+        for event in events:
+            state = self._evolve(state, event)
+            if isinstance(state, CoroutineType):
+                state.close()
+            elif state is not None or self._may_be_none:
+                continue
+            raise InvalidRequestError("the function that folds an event must return the state, and cannot be async")
         return state
 
-    async def load(
-        self, bridge: Bridge, read: Callable[[Position | None], Pages], *, is_erased: bool = False
+
+def copying_fold(
+    codec: Codec[T], evolve: Callable[[S, T], S], initial: S, if_erased: S | EllipsisType, copy: Callable[[S], S]
+) -> Fold[S, T]:
+    states = [one for one in (initial, if_erased) if not isinstance(one, EllipsisType)]
+    copier = Copier(copy, states, evolve)
+    return Fold(codec, evolve, *[partial(copier, copier(one)) for one in states], copier=copier)
+
+
+class Load(Generic[S, T]):
+    """The reads of one command."""
+
+    def __init__(self, fold: Fold[S, T], stream: str, bridge: Bridge) -> None:
+        self._fold = fold
+        self._stream = stream
+        self._bridge = bridge
+        self.progress: KeptState[S] | None = None
+        """The state after the last whole page, which the cache lacks. It is `None` while that state is in doubt."""
+
+    async def run(
+        self,
+        read: Callable[[Position | None], Pages],
+        old: KeptState[S] | None,
+        before: Position | None = None,
+        *,
+        is_erased: bool = False,
     ) -> KeptState[S]:
-        """Folds a whole stream. It begins again if it meets an erasure, and erased streams have their own state."""
-        may_restart = not is_erased and len(self._initials) > 1
-        state, asked_at, pages = self.copy(self._initials[-1 if is_erased else 0]), tick(), read(None)
-        mark: ErasureMark | None = None
+        """Continues a state, or folds the whole stream if an erasure, a restore or retention has come between.
+
+        It also begins again if it meets an erased event, and erased streams have their own state.
+        """
+        fold, asked_at, pages = self._fold, tick(), read(old.next if old else None)
+        kept, is_own = old, old is None
         failure: Exception | None = None
         while True:
-            page = await bridge.run(pages.fetch())
+            try:
+                page = await self._bridge.run(pages.fetch())
+            except (LogGoneError, OtherLogError):
+                self.progress = None
+                if old is None:
+                    raise
+                break
+            mark = ErasureMark.of(page, asked_at)
+            if old and not old.mark.holds_at(mark):
+                break
+            if kept is None:
+                is_erased |= page.has_erased
+                kept = KeptState(fold.initials[-1 if is_erased else 0](), page.next, mark, 0, is_erased, UsedKeys())
+            may_restart = not kept.has_erased and len(fold.initials) > 1
             if page.has_erased and may_restart:
-                return await self.load(bridge, read, is_erased=True)
-            mark = mark or ErasureMark.of(page, asked_at)
+                is_erased = True
+                break
             try:
                 if failure is None:
-                    state = self._page(state, page)
+                    kept = self._take(kept, values_before(page, before) if before else page, is_own=is_own)
+                    is_own |= bool(page.values)
             except Exception as error:
                 failure = error
             # A failure counts only if the fold has begun with the right state.
             if failure is not None and (pages.has_ended or not may_restart):
                 raise failure
             if pages.has_ended:
-                return KeptState(state, page.next, mark, asked_at)
+                return replace(kept, mark=replace(kept.mark, asked_at=asked_at), current_at=asked_at)
+        self.progress = None
+        return await self.run(read, None, before, is_erased=is_erased)
 
-    async def extend(self, bridge: Bridge, pages: Pages, kept: KeptState[S]) -> KeptState[S] | None:
-        """Folds what is new. Returns `None` if an erasure, a restore or retention has come between."""
-        state, is_copy, asked_at = kept.state, False, tick()
-        while True:
-            try:
-                page = await bridge.run(pages.fetch())
-            except (LogGoneError, OtherLogError):
-                return None
-            if not kept.mark.holds_at(ErasureMark.of(page, asked_at)):
-                return None
-            if page.values:
-                state, is_copy = self._page(state if is_copy else self.copy(state), page), True
-            if pages.has_ended:
-                return KeptState(state, page.next, replace(kept.mark, asked_at=asked_at), asked_at)
-
-    def _page(self, state: S, page: Page) -> S:
-        for raw in page.values:
-            state = self._step(state, decode(self._codec, page.next.log, raw).value)
-        return state
-
-    def _step(self, state: S, event: T) -> S:
-        after = self._evolve(state, event)
-        if isinstance(after, CoroutineType):
-            after.close()
-        elif after is not None or any(initial is None for initial in self._initials):
-            return after
-        raise InvalidRequestError("the function that folds an event must return the state, and cannot be async")
+    def _take(self, kept: KeptState[S], page: Page, *, is_own: bool) -> KeptState[S]:
+        # The slow steps come first, because an interruption during them leaves the state whole.
+        events = self._fold.events(self._stream, page)
+        kept.keys.note(page)
+        state = self._fold.copy(kept.state) if events and not is_own else kept.state
+        self.progress = None
+        state = self._fold.over(state, events)
+        self.progress = KeptState(state, page.next, kept.mark, 0, kept.has_erased or page.has_erased, kept.keys)
+        return self.progress

@@ -2,7 +2,7 @@
 
 import base64
 from collections.abc import Mapping
-from dataclasses import dataclass, fields, is_dataclass
+from dataclasses import dataclass, fields, is_dataclass, replace
 from datetime import date, datetime
 from decimal import Decimal
 from functools import cached_property
@@ -111,12 +111,22 @@ class Page:
     last_erasure: int | None
     """The values reflect the erasures up to this instance, and the host had no later one. `None` if not known."""
 
+    @property
+    def has_known_erasure(self) -> bool:
+        """A host that names no last erasure calls every stream erased."""
+        return self.has_erased and self.last_erasure is not None
+
 
 def joined(pages: list[Page]) -> Page:
     """Returns consecutive pages as one."""
     values = [raw for page in pages for raw in page.values]
     is_complete, has_erased = all(page.is_complete for page in pages), any(page.has_erased for page in pages)
     return Page(values, pages[-1].next, pages[-1].last_instance, is_complete, has_erased, pages[0].last_erasure)
+
+
+def values_before(page: Page, end: Position) -> Page:
+    """Cuts a page's values off. It ignores the log's id, because a restore keeps the places of values."""
+    return replace(page, values=[raw for raw in page.values if Position(end.log, raw["instance"], raw["index"]) < end])
 
 
 def decode_history(codec: Codec[T], streams: tuple[str, ...], page: Page) -> History[T]:
@@ -139,12 +149,12 @@ class Decoder(Generic[T]):
         return History(self._streams, entries, page.next, page.is_complete, page.has_erased)
 
     def _entry(self, log: str, index: int, raw: dict[str, Any]) -> Entry[T]:
-        if index < len(self._raw) and self._raw[index] is raw and _is_immutable((old := self._entries[index])._value):
+        if index < len(self._raw) and self._raw[index] is raw and is_immutable((old := self._entries[index])._value):
             return Entry(old._value, old.position, old.streams, dict(raw.get("headers", ())), old.time, old.erased)
         return decode(self._codec, log, raw)
 
 
-def _is_immutable(value: object, depth_left: int = 8) -> bool:
+def is_immutable(value: object, depth_left: int = 8) -> bool:
     kind = type(value)
     if kind in _SCALARS:
         return True
@@ -155,7 +165,7 @@ def _is_immutable(value: object, depth_left: int = 8) -> bool:
         parts += getattr(value, "__dict__", {}).values()
     else:
         return False
-    return depth_left > 0 and all(_is_immutable(part, depth_left - 1) for part in parts)
+    return depth_left > 0 and all(is_immutable(part, depth_left - 1) for part in parts)
 
 
 def data_of(raw: Mapping[str, Any]) -> bytes:
@@ -165,13 +175,13 @@ def data_of(raw: Mapping[str, Any]) -> bytes:
 def decode(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> Entry[T]:
     position = Position(log, raw["instance"], raw["index"])
     if raw.get("erased"):
-        return Entry(None, position, tuple(raw["streams"]), {}, _time_of(raw), erased=True)
+        return Entry(None, position, tuple(raw["streams"]), {}, time_of(raw), erased=True)
     data = data_of(raw)
     try:
         value = codec.decode(data)
     except Exception as cause:
         raise _undecodable(position, tuple(raw.get("streams", ())), cause) from cause
-    return Entry(value, position, tuple(raw.get("streams", ())), dict(raw.get("headers", ())), _time_of(raw))
+    return Entry(value, position, tuple(raw.get("streams", ())), dict(raw.get("headers", ())), time_of(raw))
 
 
 def _undecodable(position: Position, streams: tuple[str, ...], why: object) -> DecodeError:
@@ -183,9 +193,9 @@ def _undecodable(position: Position, streams: tuple[str, ...], why: object) -> D
 
 def decode_streams(page: Mapping[str, Any]) -> StreamPage:
     log = page["logId"]
-    streams = [StreamSummary(raw["name"], position_at(log, raw["position"]), _time_of(raw)) for raw in page["streams"]]
+    streams = [StreamSummary(raw["name"], position_at(log, raw["position"]), time_of(raw)) for raw in page["streams"]]
     return StreamPage(streams, page["next"], page["complete"])
 
 
-def _time_of(raw: Mapping[str, Any]) -> datetime | None:
+def time_of(raw: Mapping[str, Any]) -> datetime | None:
     return datetime.fromisoformat(raw["time"]) if "time" in raw else None

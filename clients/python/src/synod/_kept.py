@@ -10,6 +10,7 @@ from ._append import VALUES_MAX, Encoded, conditions_json
 from ._erasure_watch import ErasureMark, tick
 from ._errors import ConflictError, LogGoneError, OtherLogError, UnknownOutcomeError
 from ._position import Position, further
+from ._used_keys import UsedKeys
 
 S = TypeVar("S")
 _Write: TypeAlias = Callable[[Encoded], Awaitable[Position]]
@@ -22,7 +23,7 @@ _READS_IN_DOUBT = 16
 
 @dataclass(frozen=True, slots=True)
 class KeptState(Generic[S]):
-    """The state of a stream before a position. Nobody changes the state's object."""
+    """The state of a stream before a position. Nobody changes the state's object while the cache has it."""
 
     state: S
     next: Position
@@ -30,6 +31,8 @@ class KeptState(Generic[S]):
     """The state reflects all erasures up to this mark."""
     current_at: int
     """It reflects all values that were acknowledged anywhere before this tick."""
+    has_erased: bool
+    keys: UsedKeys
 
 
 @dataclass(frozen=True, slots=True)
@@ -40,10 +43,15 @@ class Decided(Generic[S]):
     conditions: tuple[tuple[str, Position], ...]
     after: S
     is_shared: bool
+    hides_state: bool
+    """Only a read tells the next state if the fold is in place, or if a repeat under a key may write nothing."""
 
 
 class Batch(Generic[S]):
     """The decisions that share an append."""
+
+    since: Position
+    """Where the state of its first decision ends. It is known once the batch is sent."""
 
     def __init__(self, first: Decided[S]) -> None:
         self.last = first
@@ -59,8 +67,7 @@ class Batch(Generic[S]):
 
     @property
     def hides_state(self) -> bool:
-        """A repeat under a key succeeds without writing, so only a read tells the state after it."""
-        return self.last.append.key is not None
+        return self.last.hides_state
 
     def takes(self, more: Decided[S]) -> bool:
         has_room = self.count + more.append.count <= VALUES_MAX and self.chars + more.append.chars <= _SHARED_CHARS_MAX
@@ -108,6 +115,17 @@ class KeptStream(Generic[S]):
         self.kept, self.is_stale = kept, False
         self._drop_from(0)
 
+    def offer(self, progress: KeptState[S]) -> None:
+        """Takes a state that the next read can continue, unless the kept one is at least as useful."""
+        old = self.kept
+        if (
+            not old
+            or not old.mark.holds_at(progress.mark)
+            or (old.next.log == progress.next.log and old.next < progress.next)
+        ):
+            self.reset(progress)
+            self.is_stale = True
+
     def add(self, decided: Decided[S]) -> tuple[Batch[S], int]:
         """Takes a decision on the present state. Returns its batch, and how many values precede it there."""
         if not (self.last and self.last.takes(decided)):
@@ -134,13 +152,13 @@ class KeptStream(Generic[S]):
 
     def _send_first(self) -> None:
         if self.kept and self._batches and not (batch := self._batches[0]).sent_at:
-            batch.sent_at = tick()
+            batch.sent_at, batch.since = tick(), self.kept.next
             # The append has a task of its own, so that no caller's cancellation reaches the other commands.
-            batch.task = asyncio.create_task(self._send(batch, self.kept.next))
+            batch.task = asyncio.create_task(self._send(batch))
             batch.task.add_done_callback(lambda task: self._settle(batch, task))
 
-    async def _send(self, batch: Batch[S], since: Position) -> Position:
-        rest = conditions_json(((self._name, since), *batch.last.conditions), None)
+    async def _send(self, batch: Batch[S]) -> Position:
+        rest = conditions_json(((self._name, batch.since), *batch.last.conditions), None)
         return await self._write(Encoded(",".join(batch.values), batch.count, rest, batch.last.append.key))
 
     def _settle(self, batch: Batch[S], task: asyncio.Task[Position]) -> None:
@@ -154,7 +172,9 @@ class KeptStream(Generic[S]):
         if self.kept is None or batch not in self._batches:
             return
         if isinstance(at, Position) and at.log == self.kept.next.log and not batch.hides_state:
-            self.kept = KeptState(batch.last.after, further(at, batch.count), self.kept.mark, batch.sent_at)
+            self.kept = replace(
+                self.kept, state=batch.last.after, next=further(at, batch.count), current_at=batch.sent_at
+            )
             del self._batches[0]
             self._send_first()
         else:

@@ -16,7 +16,7 @@ from ._consumer_calls import Target
 from ._erasure import Erasure, await_erasure, erase, erasure
 from ._errors import InvalidRequestError
 from ._exit import promise_flush, release_signal
-from ._fold import Fold
+from ._fold import AggregateEvent, Fold, copying_fold
 from ._follow import Following
 from ._history import Entry, History, StreamPage
 from ._outbox import Ticket
@@ -120,6 +120,21 @@ class Log(Generic[T]):
         """
         return Stream(self._sessions, exact_selection(names))
 
+    def aggregate_from(
+        self,
+        initial: Callable[[], S],
+        evolve: Callable[[S, AggregateEvent[T]], S],
+        *,
+        if_erased: Callable[[], S] | None = None,
+    ) -> "Aggregate[S, T]":
+        """Returns an aggregate, which keeps the states of streams, so that a command reads only what is new.
+
+        `initial` makes a new state at each call, and so does `if_erased`, for a stream with an erased event. `evolve`
+        returns the state after an event, and may change it in place. Nothing is copied, so a command must not change
+        its state, nor keep or return a changeable part of it.
+        """
+        return Aggregate(self._sessions, Fold(self._sessions.codec, evolve, initial, if_erased))
+
     def aggregate(
         self,
         initial: S,
@@ -128,13 +143,13 @@ class Log(Generic[T]):
         if_erased: S | EllipsisType = ...,
         copy: Callable[[S], S] = deepcopy,
     ) -> "Aggregate[S, T]":
-        """Returns an aggregate, whose commands decide on kept states instead of reading their streams.
+        """Like `aggregate_from`, which you should prefer, but it takes states, and `evolve` gets only values.
 
-        `evolve` returns the state after an event. A stream begins with `initial`, or with `if_erased` if any of its
-        events is erased. Commands and `evolve` get states from `copy`, so they may change them. Pass
-        `lambda state: state` for a state that nobody changes.
+        Commands and `evolve` get states from `copy`, so they may change them. If the default makes a copy that is not
+        equal, the aggregate raises `InvalidRequestError`; where it cannot tell, it warns once. Commands that wait for
+        one stream share an append, unless they have a key or a condition. An event that cannot be folded is refused.
         """
-        return Aggregate(self._sessions, Fold(self._sessions.codec, initial, evolve, if_erased, copy))
+        return Aggregate(self._sessions, copying_fold(self._sessions.codec, evolve, initial, if_erased, copy))
 
     def list_streams(self, prefix: str = "", *, after: str | None = None, limit: int = 100) -> StreamPage:
         """Returns a page of up to `limit` (1 to 1,000) streams that begin with `prefix` and have a retained value.
@@ -248,7 +263,9 @@ class Stream(Generic[T]):
         """Iterates over the values, and waits for more at the end. `on_current` is called when it has caught up."""
         return Follower(Following(self._sessions, self._names, start, on_current))
 
-    def update(self, decide: Callable[[History[T]], Append[T] | None], start: Start = None) -> Position | None:
+    def update(
+        self, decide: Callable[[History[T]], Append[T] | None], start: Start = None, *, key: str | None = None
+    ) -> Position | None:
         """Reads the streams, and writes what `decide` returns on the condition that they are unchanged.
 
         After a conflict, `decide` is called again with the longer history, until the log's timeout has passed. A value
@@ -256,12 +273,16 @@ class Stream(Generic[T]):
 
         A history has every value that was acknowledged to any client before this call, and no value whose erasure was.
         Updates of one stream take turns.
+
+        `key` is the idempotency key of the request. If a call with that key has written, this one returns the first
+        position, or raises `RepeatedCommandError` if those events are erased or precede `start`. A call that writes
+        nothing leaves its key unused.
         """
-        return finish(Updating(self._sessions.current(), self._names, decide, start).run())
+        return finish(Updating(self._sessions.current(), self._names, decide, start, key).run())
 
 
 class Aggregate(Generic[S, T]):
-    """Runs commands on the states of streams of one kind, from `Log.aggregate`. Threads may share it.
+    """Runs commands on the states of streams of one kind, from `Log.aggregate_from`. Threads may share it.
 
     Keep it for as long as the log, since it holds the states of the 10,000 streams that were used last.
     """
@@ -270,22 +291,29 @@ class Aggregate(Generic[S, T]):
         self._sessions = sessions
         self._fold = fold
 
-    def update(self, stream: str, command: Callable[[S], Append[T] | None]) -> Position | None:
-        """Writes what `command` decides on a stream's state, with the guarantees and the errors of `Stream.update`.
+    def update(
+        self, stream: str, command: Callable[[S], Append[T] | None], *, key: str | None = None
+    ) -> Position | None:
+        """Writes what `command` decides on a stream's state, with the key, guarantees and errors of `Stream.update`.
 
         The function should have no effects: it may first get a state that turns out to be outdated, and then runs
-        again. What it returns or raises counts only once its state is confirmed. Commands that wait for one stream
-        share an append, unless they have a key or a condition. An event that cannot be decoded or folded is not
-        written; the call raises that failure.
+        again. What it returns or raises counts only once its state is confirmed. An event that cannot be decoded is
+        not written; the call raises that failure.
         """
-        return finish(Command(self._sessions.current(), self._fold, stream).update(command))
+        return finish(Command(self._sessions.current(), self._fold, stream, key).update(command))
 
-    def decide(self, stream: str, command: Callable[[S], Decision[R, T]]) -> R:
-        """Like `update`, but `command` returns `(result, append)`. Returns the result of the decision that counts."""
-        return finish(Command(self._sessions.current(), self._fold, stream).decide(command))
+    def decide(self, stream: str, command: Callable[[S], Decision[R, T]], *, key: str | None = None) -> R:
+        """Like `update`, but `command` returns `(result, append)`. Returns the result of the decision that counts.
+
+        The log has no results, so a repeat under `key` raises `RepeatedCommandError`, which has the first position.
+        """
+        return finish(Command(self._sessions.current(), self._fold, stream, key).decide(command))
 
     def read(self, stream: str) -> S:
-        """Returns a copy of a stream's state, with every event that was acknowledged to any client before the call."""
+        """Returns a stream's state, with every event that was acknowledged to any client before the call.
+
+        The state is yours. So after a changeable state, `aggregate_from` loads the stream again; `decide` avoids that.
+        """
         return self.decide(stream, lambda state: (state, None))
 
 

@@ -7,13 +7,15 @@ from dataclasses import replace
 from time import monotonic
 from typing import Generic, TypeVar
 
-from ._append import Append, check_whole_streams, conditions_of, encode, in_streams
+from ._append import Append, Encoded, check_whole_streams, conditions_of, encode, in_streams
+from ._command_key import CommandKey
 from ._errors import ConflictError, InvalidRequestError, LogGoneError, OtherLogError
 from ._history import Decoder, History, Page, joined
 from ._position import Position
 from ._reader import Reader, Start, check_start
 from ._session import Session, checked
 from ._update_queue import Permit
+from ._used_keys import UsedKeys
 
 T = TypeVar("T")
 
@@ -25,6 +27,7 @@ class Updating(Generic[T]):
     """
 
     _known: Page
+    _permit: Permit
 
     def __init__(
         self,
@@ -32,6 +35,7 @@ class Updating(Generic[T]):
         streams: tuple[str, ...],
         decide: Callable[[History[T]], Append[T] | Awaitable[Append[T] | None] | None],
         start: Start,
+        key: str | None,
     ) -> None:
         if not streams:
             raise InvalidRequestError("update needs named streams, and cannot guard the whole log")
@@ -41,12 +45,16 @@ class Updating(Generic[T]):
         self._streams = streams
         self._decide = decide
         self._start = start
+        self._key = None if key is None else CommandKey(session, key, streams)
         self._reader = Reader(session.cluster, streams)
         self._decoder = Decoder(session.codec, streams)
-        self._permit = Permit(session.queues, streams, session.bridge.loop)
         self._deadline = monotonic() + session.cluster.timeout
 
     async def run(self) -> Position | None:
+        return await (self._key.run(self._call) if self._key else self._call())
+
+    async def _call(self) -> Position | None:
+        self._permit = Permit(self._session.queues, self._streams, self._session.bridge.loop)
         try:
             await self._session.bridge.run(self._begin())
             return await self._attempts()
@@ -54,21 +62,51 @@ class Updating(Generic[T]):
             self._permit.leave()
 
     async def _attempts(self) -> Position | None:
-        pause = 0.0
-        while (append := await self._decision()) is not None:
+        pause, bridge = 0.0, self._session.bridge
+        while (first := self._first_position()) is None:
             try:
-                encoded = encode(self._session.codec, append)
-                self._session.strays.check(self._streams, append)
-                return await self._session.write(encoded)
+                append = await self._decision()
+            except Exception:
+                await self._check_key()
+                raise
+            if append is None:
+                await self._check_key()
+                return None
+            try:
+                return await self._session.write(self._encode(append))
+            except InvalidRequestError as error:
+                if self._key:
+                    self._key.check_refusal(error)
+                await self._check_key()
+                raise
             except (ConflictError, LogGoneError, OtherLogError) as error:
                 # However slow the read or the function was, the function gets a second attempt.
                 if pause:
                     if monotonic() > self._deadline or not self._is_outdated(error):
                         raise
-                    await self._session.bridge.run(asyncio.sleep(random.uniform(0, pause)))
+                    await bridge.run(asyncio.sleep(random.uniform(0, pause)))
                 pause = min(max(2 * pause, 0.002), 0.2)
-                await self._session.bridge.run(self._refresh())
-        return None
+            await bridge.run(self._refresh())
+        return first
+
+    def _encode(self, append: Append[T]) -> Encoded:
+        if self._key:
+            self._key.stamp(append)
+        encoded = encode(self._session.codec, append)
+        self._session.strays.check(self._streams, append)
+        return encoded
+
+    def _first_position(self) -> Position | None:
+        if self._key is None:
+            return None
+        keys = UsedKeys()
+        keys.note(self._known)
+        is_whole = self._known.is_complete and self._start in (None, "earliest")
+        return self._key.find(keys, is_partial=self._known.has_erased or not is_whole)
+
+    async def _check_key(self) -> None:
+        if self._key:
+            await self._key.check_unused(self._known.next.log)
 
     def _is_outdated(self, error: Exception) -> bool:
         if isinstance(error, ConflictError):

@@ -1,6 +1,6 @@
 """The API for asyncio. Values, codecs, positions and errors are those of `synod`.
 
-A function that you pass may be plain or `async`, except those that fold and copy states.
+A function that you pass may be plain or `async`, except those that make, fold and copy states.
 Cancelling a call does not withdraw an append that it has begun.
 """
 
@@ -21,7 +21,7 @@ from ._consume import Consuming
 from ._consumer_calls import Target
 from ._erasure import Erasure, await_erasure, erase, erasure
 from ._exit import is_ending
-from ._fold import Fold
+from ._fold import AggregateEvent, Fold, copying_fold
 from ._follow import Following
 from ._history import Entry, History, StreamPage
 from ._outbox import Ticket
@@ -156,6 +156,21 @@ class Log(Generic[T]):
         """
         return Stream(self._sessions, exact_selection(names))
 
+    def aggregate_from(
+        self,
+        initial: Callable[[], S],
+        evolve: Callable[[S, AggregateEvent[T]], S],
+        *,
+        if_erased: Callable[[], S] | None = None,
+    ) -> "Aggregate[S, T]":
+        """Returns an aggregate, which keeps the states of streams, so that a command reads only what is new.
+
+        `initial` makes a new state at each call, and so does `if_erased`, for a stream with an erased event. `evolve`
+        returns the state after an event, and may change it in place. Nothing is copied, so a command must not change
+        its state, nor keep or return a changeable part of it.
+        """
+        return Aggregate(self._sessions, Fold(self._sessions.codec, evolve, initial, if_erased))
+
     def aggregate(
         self,
         initial: S,
@@ -164,13 +179,13 @@ class Log(Generic[T]):
         if_erased: S | EllipsisType = ...,
         copy: Callable[[S], S] = deepcopy,
     ) -> "Aggregate[S, T]":
-        """Returns an aggregate, whose commands decide on kept states instead of reading their streams.
+        """Like `aggregate_from`, which you should prefer, but it takes states, and `evolve` gets only values.
 
-        `evolve` returns the state after an event. A stream begins with `initial`, or with `if_erased` if any of its
-        events is erased. Commands and `evolve` get states from `copy`, so they may change them. Pass
-        `lambda state: state` for a state that nobody changes.
+        Commands and `evolve` get states from `copy`, so they may change them. If the default makes a copy that is not
+        equal, the aggregate raises `InvalidRequestError`; where it cannot tell, it warns once. Commands that wait for
+        one stream share an append, unless they have a key or a condition. An event that cannot be folded is refused.
         """
-        return Aggregate(self._sessions, Fold(self._sessions.codec, initial, evolve, if_erased, copy))
+        return Aggregate(self._sessions, copying_fold(self._sessions.codec, evolve, initial, if_erased, copy))
 
     async def list_streams(self, prefix: str = "", *, after: str | None = None, limit: int = 100) -> StreamPage:
         """Returns a page of up to `limit` (1 to 1,000) streams that begin with `prefix` and have a retained value.
@@ -272,7 +287,11 @@ class Stream(Generic[T]):
         return Follower(Following(self._sessions, self._names, start, on_current))
 
     async def update(
-        self, decide: Callable[[History[T]], Append[T] | Awaitable[Append[T] | None] | None], start: Start = None
+        self,
+        decide: Callable[[History[T]], Append[T] | Awaitable[Append[T] | None] | None],
+        start: Start = None,
+        *,
+        key: str | None = None,
     ) -> Position | None:
         """Reads the streams, and writes what `decide` returns on the condition that they are unchanged.
 
@@ -281,12 +300,16 @@ class Stream(Generic[T]):
 
         A history has every value that was acknowledged to any client before this call, and no value whose erasure was.
         Updates of one stream take turns.
+
+        `key` is the idempotency key of the request. If a call with that key has written, this one returns the first
+        position, or raises `RepeatedCommandError` if those events are erased or precede `start`. A call that writes
+        nothing leaves its key unused.
         """
-        return await Updating(self._sessions.current(), self._names, decide, start).run()
+        return await Updating(self._sessions.current(), self._names, decide, start, key).run()
 
 
 class Aggregate(Generic[S, T]):
-    """Runs commands on the states of streams of one kind, from `Log.aggregate`. Tasks may share it.
+    """Runs commands on the states of streams of one kind, from `Log.aggregate_from`. Tasks may share it.
 
     Keep it for as long as the log, since it holds the states of the 10,000 streams that were used last.
     """
@@ -296,23 +319,34 @@ class Aggregate(Generic[S, T]):
         self._fold = fold
 
     async def update(
-        self, stream: str, command: Callable[[S], Append[T] | Awaitable[Append[T] | None] | None]
+        self,
+        stream: str,
+        command: Callable[[S], Append[T] | Awaitable[Append[T] | None] | None],
+        *,
+        key: str | None = None,
     ) -> Position | None:
-        """Writes what `command` decides on a stream's state, with the guarantees and the errors of `Stream.update`.
+        """Writes what `command` decides on a stream's state, with the key, guarantees and errors of `Stream.update`.
 
         The function should have no effects: it may first get a state that turns out to be outdated, and then runs
-        again. What it returns or raises counts only once its state is confirmed. Commands that wait for one stream
-        share an append, unless they have a key or a condition. An event that cannot be decoded or folded is not
-        written; the call raises that failure.
+        again. What it returns or raises counts only once its state is confirmed. An event that cannot be decoded is
+        not written; the call raises that failure.
         """
-        return await Command(self._sessions.current(), self._fold, stream).update(command)
+        return await Command(self._sessions.current(), self._fold, stream, key).update(command)
 
-    async def decide(self, stream: str, command: Callable[[S], Decision[R, T] | Awaitable[Decision[R, T]]]) -> R:
-        """Like `update`, but `command` returns `(result, append)`. Returns the result of the decision that counts."""
-        return await Command(self._sessions.current(), self._fold, stream).decide(command)
+    async def decide(
+        self, stream: str, command: Callable[[S], Decision[R, T] | Awaitable[Decision[R, T]]], *, key: str | None = None
+    ) -> R:
+        """Like `update`, but `command` returns `(result, append)`. Returns the result of the decision that counts.
+
+        The log has no results, so a repeat under `key` raises `RepeatedCommandError`, which has the first position.
+        """
+        return await Command(self._sessions.current(), self._fold, stream, key).decide(command)
 
     async def read(self, stream: str) -> S:
-        """Returns a copy of a stream's state, with every event that was acknowledged to any client before the call."""
+        """Returns a stream's state, with every event that was acknowledged to any client before the call.
+
+        The state is yours. So after a changeable state, `aggregate_from` loads the stream again; `decide` avoids that.
+        """
         return await self.decide(stream, lambda state: (state, None))
 
 
