@@ -65,7 +65,7 @@ public final class MemberHealth {
         if (sample.halted != null) {
             symptoms.put(Cause.HALTED, "delivers nothing: " + sample.halted);
         }
-        ifLate(Cause.STUCK, sample.stuckNanos, "stands still: its loop has not run for ");
+        ifLate(Cause.STUCK, sample.stuckNanos, "is stuck: its loop has not run for ");
         ifLate(Cause.DISK, sample.syncAgeNanos, "has a disk that has not synced for ");
         checkPauses(sample.pausedNanos, nowNanos);
         checkProgress(sample.views);
@@ -101,7 +101,9 @@ public final class MemberHealth {
         if (before != null) {
             pausedByTime.headMap(before.getKey()).clear();
             long percent = Math.min(100, 100 * (pausedNanos - before.getValue()) / (nowNanos - before.getKey()));
-            if (percent >= 50) {
+            // A share near the limit must not send applications away again and again.
+            boolean isSick = nowNanos - sinceNanos.getOrDefault(Cause.PAUSES, nowNanos) > LASTING_NANOS;
+            if (percent >= (isSick ? 30 : 50)) {
                 symptoms.put(Cause.PAUSES, "pauses again and again, lately for " + percent + " % of the time");
             }
         }

@@ -58,7 +58,8 @@ public final class HealthWatch {
 
     private void step() {
         Sickness now = look();
-        if (!loggedCause.equals(now == null ? "" : now.cause())) {
+        // A learner that halts logs that by itself.
+        if (now == null ? !loggedCause.isEmpty() : !now.is(Cause.HALTED) && !loggedCause.equals(now.cause())) {
             loggedCause = now == null ? "" : now.cause();
             NodeId self = node.core().identity().nodeId();
             // The log file may lie on the disk that hangs.
@@ -79,7 +80,9 @@ public final class HealthWatch {
                     views.takenNanos());
             long syncAgeMillis = Stream.of(RoleType.values()).map(node::syncAgeMillis).filter(Objects::nonNull)
                     .reduce(0L, Math::max);
-            sickness = health.step(new MemberHealth.Sample(roles, node.loop().sinceLastRoundNanos(),
+            // After a pause of the whole process, a fresh view is the first sign that the loop runs again.
+            long stuckNanos = Math.min(node.loop().sinceLastRoundNanos(), views.ageNanos());
+            sickness = health.step(new MemberHealth.Sample(roles, stuckNanos,
                     node.loop().pausedNanos(), TimeUnit.MILLISECONDS.toNanos(syncAgeMillis),
                     roles.learner() == null ? null : node.learner().log().availability().halted()), System.nanoTime());
         }

@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +44,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
     private final CountDownLatch gone = new CountDownLatch(1);
     /** The thread that is sending. This object's monitor guards it, since that thread goes on to other work. */
     private @Nullable Thread sender;
-    private final AtomicBoolean isToldSick = new AtomicBoolean();
+    private final SicknessNotice notice = new SicknessNotice();
     private volatile long heardNanos = System.nanoTime();
 
     ApplicationConnection(Connections all, Connections.Handshake handshake, SubscriberSocket socket) {
@@ -145,7 +144,7 @@ public final class ApplicationConnection implements Multiplexer.End, EndingWebSo
             end(SubscriptionEnd.Kind.SILENT);
         }
         calls.expire(System.nanoTime());
-        return HeartbeatMessages.write(all.heartbeat(isToldSick));
+        return HeartbeatMessages.write(all.heartbeat(notice));
     }
 
     @Override

@@ -1,8 +1,6 @@
 package io.synod.node.connection;
 
 import io.synod.answer.ProblemType;
-import io.synod.answer.Sickness;
-import io.synod.answer.Sickness.Cause;
 import io.synod.cluster.BufferSizes;
 import io.synod.connection.Channel;
 import io.synod.connection.LearnerHeartbeat;
@@ -28,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -154,26 +151,20 @@ public final class Connections implements AutoCloseable {
                 new SessionMeter(listeners));
     }
 
-    /** @param isToldSick whether the connection has been told of the present sickness */
-    LearnerHeartbeat heartbeat(AtomicBoolean isToldSick) {
+    LearnerHeartbeat heartbeat(SicknessNotice notice) {
         DeliveredLog log = node.learner().log();
         return new LearnerHeartbeat(log.hasFormerName() ? LogId.UNKNOWN : log.logId(), node.core().description().id(),
                 node.core().node().memberships().newest().layout().learnerIds().count(),
-                trouble(log, isToldSick), System.currentTimeMillis());
+                trouble(log, notice), System.currentTimeMillis());
     }
 
-    private String trouble(DeliveredLog log, AtomicBoolean isToldSick) {
+    private String trouble(DeliveredLog log, SicknessNotice notice) {
         String paused = log.availability().halted();
         if (paused != null) {
             return paused;
         }
-        Sickness sickness = node.health().reasonToAvoid();
-        // A sick learner may still serve. An application that knows no other comes back, and must then get to stay.
-        boolean isNews = !isToldSick.getAndSet(sickness != null);
-        if (sickness != null && (isNews || sickness.is(Cause.STUCK))) {
-            return "it " + sickness.text();
-        }
-        return node.learner().isCatchingUp() ? "it is catching up from another learner" : "";
+        return node.learner().isCatchingUp() ? "it is catching up from another learner"
+                : notice.next(node.health().reasonToAvoid());
     }
 
     /** Sends all applications to other learners, and waits a little until they are told. */
