@@ -9,16 +9,18 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs commands on the states of streams of one kind, such as all accounts. {@link Log#aggregate} creates it. Keep it
- * for as long as the connection, since it holds the states of the 50,000 streams that were used last. It drops states
- * sooner if the heap is full. Thread-safe.
+ * Runs commands on the states of streams of one kind, such as all accounts. {@link Log#aggregateFrom} creates it. Keep
+ * it for as long as the connection, since it holds the states of the 50,000 streams that were used last. It drops
+ * states sooner if the heap is full. Thread-safe.
  *
  * <pre>{@code
- * Aggregate<Long, Long> accounts = log.aggregate(0L, Long::sum);
- * accounts.update("account-17", balance -> balance >= 30 ? Append.of(-30L) : Append.empty());
+ * Aggregate<Long, Long> accounts = log.aggregateFrom(() -> 0L, (balance, event) -> balance + event.value());
+ * accounts.update("account-17", requestKey, balance -> balance >= 30 ? Append.of(-30L) : Append.empty());
  * }</pre>
  *
  * @param <S> the type of states
@@ -30,11 +32,16 @@ public final class Aggregate<S, T> {
     /** After a read that was needed, so many needless ones follow before kept states are trusted again. */
     private static final int READS_IN_DOUBT = 16;
 
+    /** A read that has broken off, with all that it has folded. */
+    record Unfinished<S, T>(AggregateMachine.Read<S> step, Fold.Run<S, T> run) {}
+
+    /** What the commands of one stream share. */
+    record Shared<S, T>(AggregateMachine<S, Thread> machine, AtomicReference<@Nullable Unfinished<S, T>> unfinished) {}
+
     final Log<T> log;
     final Fold<S, T> fold;
     /** The stream that was used longest ago comes first. The monitor of this field guards it. */
-    private final LinkedHashMap<String, SoftReference<AggregateMachine<S, Thread>>> machines =
-            new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<String, SoftReference<Shared<S, T>>> machines = new LinkedHashMap<>(16, 0.75f, true);
     private final AtomicInteger doubt = new AtomicInteger();
 
     Aggregate(Log<T> log, Fold<S, T> fold) {
@@ -46,17 +53,38 @@ public final class Aggregate<S, T> {
      * Returns an aggregate whose streams begin with another state if any of their events is erased. Erased events are
      * left out in either case.
      */
-    public Aggregate<S, T> ifErased(S initial) {
+    public Aggregate<S, T> ifErasedFrom(Supplier<? extends S> initial) {
         return new Aggregate<>(log, new Fold<>(fold.initial(), initial, fold.evolve(), fold.copy(), fold.codec()));
+    }
+
+    /**
+     * Works as {@link #ifErasedFrom} does, with a state that is copied.
+     *
+     * @throws IllegalStateException if {@link Log#aggregateFrom} has made this aggregate
+     */
+    public Aggregate<S, T> ifErased(S initial) {
+        requireCopying("use ifErasedFrom");
+        Objects.requireNonNull(initial, "the state of an erased stream is null");
+        return ifErasedFrom(() -> initial);
     }
 
     /**
      * Returns an aggregate that copies states by a function. Each command and each fold gets a copy, so that it may
      * change its argument. By default the library copies all that a replicated object may hold, and shares immutable
      * records. Pass {@code state -> state} for a large state that nobody changes.
+     *
+     * @throws IllegalStateException if {@link Log#aggregateFrom} has made this aggregate
      */
     public Aggregate<S, T> copiedBy(UnaryOperator<S> copy) {
+        requireCopying("leave copiedBy out");
+        Objects.requireNonNull(copy, "copy");
         return new Aggregate<>(log, new Fold<>(fold.initial(), fold.ifErased(), fold.evolve(), copy, fold.codec()));
+    }
+
+    private void requireCopying(String remedy) {
+        if (fold.isInPlace()) {
+            throw new IllegalStateException("an aggregate of aggregateFrom copies no state; " + remedy);
+        }
     }
 
     /**
@@ -65,8 +93,8 @@ public final class Aggregate<S, T> {
      * first get a state that turns out to be outdated, and then runs again. What it returns or throws counts only once
      * its state is confirmed.
      *
-     * <p>Commands that wait for one stream share an append, unless they have a key, a move or a condition. An event
-     * that cannot be decoded or folded is not written; the call throws that failure.
+     * <p>The function must neither change the state nor keep it, unless the aggregate copies its states. An event that
+     * cannot be decoded is not written; the call throws that failure.
      *
      * @param stream the name of one stream
      * @param decide returns the append, or {@link Append#empty}. A value without a stream goes to this stream, and
@@ -75,39 +103,66 @@ public final class Aggregate<S, T> {
      * @throws IllegalArgumentException also if the state cannot be {@linkplain #copiedBy copied}
      */
     public Optional<Position> update(String stream, Function<? super S, Append<? extends T>> decide) {
-        return new AggregateCall<>(this, stream, machineOf(stream), doubt.get() > 0).run(decide);
+        return update(stream, null, decide);
     }
 
-    /** Works as {@link #update} does, and returns the result of the decision that has counted. */
+    /**
+     * Works as {@link #update(String, Function)} does, under an idempotency key. If an earlier call with this key has
+     * written to the stream, the function does not count, and the result is that call's position. A call that writes
+     * nothing does not use its key up.
+     *
+     * @param key identifies the request, with 1 to 64 characters of printable ASCII without spaces; null for none
+     * @throws RepeatedCommandException if the call is a repeat, and the first call's events are erased
+     * @throws RefusedException also if something other than a call on this stream has used the key
+     * @throws IllegalArgumentException also if the append has a key of its own, or no value for this stream
+     */
+    public Optional<Position> update(String stream, @Nullable String key,
+            Function<? super S, Append<? extends T>> decide) {
+        return CallKey.run(key, own -> call(stream, own).update(decide));
+    }
+
+    /**
+     * Works as {@link #update(String, Function)} does, and returns the result of the decision that has counted. The
+     * result must hold no part of the state that the fold changes, unless the aggregate copies its states.
+     *
+     * @throws RepeatedCommandException if the append repeats a key of its own, and the first result cannot be found
+     */
     public <R> R decide(String stream, Function<? super S, Decision<R, T>> decide) {
-        AtomicReference<Decision<R, T>> last = new AtomicReference<>();
-        var unused = update(stream, state -> {
-            Decision<R, T> decision = Objects.requireNonNull(decide.apply(state), "a command has returned null");
-            last.set(decision);
-            return decision.append();
-        });
-        return Objects.requireNonNull(last.get()).result();
+        return decide(stream, null, decide);
     }
 
-    /** Returns a copy of a stream's state, with every event that any process appended before this call. */
+    /**
+     * Works as {@link #decide(String, Function)} does, with a key as in {@link #update(String, String, Function)}.
+     *
+     * @throws RepeatedCommandException if an earlier call with this key was written, since the log holds no results
+     */
+    public <R> R decide(String stream, @Nullable String key, Function<? super S, Decision<R, T>> decide) {
+        return CallKey.run(key, own -> call(stream, own).decide(decide));
+    }
+
+    /**
+     * Returns a stream's state, with every event that any process appended before this call. The caller owns that
+     * state. So the next call folds the whole stream again, unless the state is immutable or the aggregate copies it.
+     * {@link #decide(String, Function)} answers a question about a state without that cost.
+     */
     public S read(String stream) {
         return decide(stream, Decision::of);
     }
 
     /** Two machines of one stream only cost conflicts, so a machine may be dropped while commands use it. */
-    private AggregateMachine<S, Thread> machineOf(String stream) {
+    private AggregateCall<S, T> call(String stream, @Nullable CallKey key) {
         synchronized (machines) {
-            SoftReference<AggregateMachine<S, Thread>> kept = machines.get(stream);
-            AggregateMachine<S, Thread> machine = kept == null ? null : kept.get();
-            if (machine == null) {
+            SoftReference<Shared<S, T>> kept = machines.get(stream);
+            Shared<S, T> shared = kept == null ? null : kept.get();
+            if (shared == null) {
                 var unused = StreamLimits.stream(stream);
-                machine = new AggregateMachine<>(stream);
-                machines.put(stream, new SoftReference<>(machine));
+                shared = new Shared<>(new AggregateMachine<>(stream, fold.isInPlace()), new AtomicReference<>());
+                machines.put(stream, new SoftReference<>(shared));
                 if (machines.size() > STREAMS_MAX) {
                     machines.pollFirstEntry();
                 }
             }
-            return machine;
+            return new AggregateCall<>(this, stream, key, shared, doubt.get() > 0);
         }
     }
 

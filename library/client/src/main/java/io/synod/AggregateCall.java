@@ -2,9 +2,10 @@ package io.synod;
 
 import io.synod.internal.Failure;
 import io.synod.internal.aggregate.AggregateMachine;
-import io.synod.internal.aggregate.KeptState;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.UpdateQueue;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.stream.AtomicAppend;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -30,9 +32,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class AggregateCall<S, T> {
 
+    /** Only an aggregate that copies folds events before they are written, and its fold sees no position. */
+    private static final Position UNWRITTEN = Position.of(LogId.UNKNOWN, 1, 0);
+
     private final Aggregate<S, T> aggregate;
     private final Log<T> log;
     private final List<String> streams;
+    private final @Nullable CallKey key;
+    private final Aggregate.Shared<S, T> shared;
     private final AggregateMachine<S, Thread> machine;
     private final AggregateMachine<S, Thread>.Command command;
 
@@ -42,16 +49,88 @@ final class AggregateCall<S, T> {
     private Append<? extends T> decided = Append.empty();
     private @Nullable Throwable thrown;
     private Tracing.@Nullable Span span;
+    /** Where the state ends on which the last append was sent. */
+    private @Nullable Position since;
+    private boolean isRepeat;
 
-    AggregateCall(Aggregate<S, T> aggregate, String stream, AggregateMachine<S, Thread> machine, boolean prefersRead) {
+    AggregateCall(Aggregate<S, T> aggregate, String stream, @Nullable CallKey key, Aggregate.Shared<S, T> shared,
+            boolean prefersRead) {
         this.aggregate = aggregate;
         this.log = aggregate.log;
         this.streams = List.of(stream);
-        this.machine = machine;
-        this.command = machine.call(Thread.currentThread(), prefersRead, System.nanoTime());
+        this.key = key;
+        this.shared = shared;
+        this.machine = shared.machine();
+        this.command =
+                machine.call(Thread.currentThread(), key == null ? null : key.text, prefersRead, System.nanoTime());
     }
 
-    Optional<Position> run(Function<? super S, Append<? extends T>> decide) {
+    @SuppressWarnings("ReferenceEquality") // only the state's own object is given away
+    <R> R decide(Function<? super S, Decision<R, T>> decide) {
+        AtomicReference<Decision<R, T>> last = new AtomicReference<>();
+        Position at = update(state -> {
+            Decision<R, T> decision = Objects.requireNonNull(decide.apply(state), "a command has returned null");
+            last.set(decision);
+            if (decision.result() == state && !log.updates().copies().isImmutable(state)) {
+                command.takeState();
+            }
+            return decision.append();
+        }).orElse(null);
+        if (key != null && isRepeat) {
+            throw new RepeatedCommandException(key.text, at);
+        }
+        Decision<R, T> made = Objects.requireNonNull(last.get());
+        return (at == null || made.append().key == null ? made : writtenAt(at, made, decide)).result();
+    }
+
+    /**
+     * Returns the decision that was written under a key of its own. The log acknowledges a repeat as it does a first
+     * append, so the last decision counts only if its state ends at that position. Otherwise the function gets the
+     * state that the first call had, and must decide the same events.
+     */
+    private <R> Decision<R, T> writtenAt(Position at, Decision<R, T> last, Function<? super S, Decision<R, T>> decide) {
+        Fold.Run<S, T> before;
+        boolean hasErased;
+        try {
+            if (followsState(at.place())) {
+                return last;
+            }
+            before = new Fold.Run<>(aggregate.fold, streams.getFirst(), null, at.place());
+            hasErased = before.read(log.pages(streams)).hasOmittedErased();
+        } catch (InterruptedException | Failure e) {
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            throw new UnknownOutcomeException("the append is at " + at + ", but its result is not known: " + e);
+        }
+        var repeated = new RepeatedCommandException(Objects.requireNonNull(decided.key), at);
+        try {
+            Decision<R, T> first = hasErased ? null : decide.apply(aggregate.fold.handOut(before.state()));
+            if (first != null && Objects.equals(first.append().key, decided.key)
+                    && bytesOf(first.append()).equals(bytesOf(decided))) {
+                return first;
+            }
+        } catch (Exception | AssertionError e) {
+            repeated.addSuppressed(e);
+        }
+        throw repeated;
+    }
+
+    private boolean followsState(LogPosition at) throws InterruptedException {
+        Position from = Objects.requireNonNull(since);
+        if (!from.place().isBefore(at)) {
+            return from.place().equals(at);
+        }
+        Entries later = new Entries(null, false);
+        return !log.pages(streams).readAfter(from.logId(), from.place(), false, null, later).hasOmittedErased()
+                && later.all().stream().noneMatch(entry -> entry.position().place().isBefore(at));
+    }
+
+    private List<Bytes> bytesOf(Append<? extends T> append) {
+        return log.valuesOf(append).stream().map(AtomicAppend.Value::bytes).toList();
+    }
+
+    Optional<Position> update(Function<? super S, Append<? extends T>> decide) {
         log.submitAll();
         Throwable failure = null;
         try {
@@ -73,6 +152,13 @@ final class AggregateCall<S, T> {
                 AggregateMachine.Step<S> step;
                 synchronized (machine) {
                     step = machine.next(command, log.updates().erasures().gap(), System.nanoTime());
+                    if (permit != null) {
+                        machine.borrow(step);
+                    }
+                }
+                if (step instanceof AggregateMachine.Repeat<S> repeat) {
+                    isRepeat = true;
+                    return Optional.ofNullable(Log.positionOf(repeat.log(), repeat.first()));
                 }
                 if (step instanceof AggregateMachine.End<S> end) {
                     return resultOf(end.outcome());
@@ -107,7 +193,7 @@ final class AggregateCall<S, T> {
                 }
             }
             case AggregateMachine.Read<S> read when permit != null -> read(read);
-            case AggregateMachine.Decide<S> on when permit != null -> decide(on, decide);
+            case AggregateMachine.Decide<S> on when permit != null -> attempt(on, decide);
             default -> permit = log.updates().queue().take(streams);
         }
     }
@@ -130,53 +216,58 @@ final class AggregateCall<S, T> {
         woken.forEach(LockSupport::unpark);
     }
 
-    private void read(AggregateMachine.Read<S> read) throws InterruptedException {
-        if (read.pauseNanosMax() > 0) {
-            TimeUnit.NANOSECONDS.sleep(ThreadLocalRandom.current().nextLong(read.pauseNanosMax()));
-        }
-        KeptState<S> after = read.after();
-        if (after == null) {
-            load(read);
-            return;
-        }
-        Fold.Run<S, T> run = new Fold.Run<>(aggregate.fold, after.state(), after.next());
+    /** To the machine, a read that this command finishes for an earlier one is only a slow read. */
+    private void read(AggregateMachine.Read<S> step) throws InterruptedException {
+        Aggregate.Unfinished<S, T> left = shared.unfinished().getAndSet(null);
+        boolean resumes = left != null && left.step().serves(step);
+        Aggregate.Unfinished<S, T> read = left != null && resumes ? left
+                : new Aggregate.Unfinished<>(step,
+                        new Fold.Run<>(aggregate.fold, streams.getFirst(), step.after(), null));
+        boolean continues = resumes || step.after() != null;
+        ReadResult end;
         try {
-            ReadResult end = log.pages(streams).readAfter(after.log(), after.readFrom(), false, null, run);
-            aggregate.onRead(run.hasEvents());
-            // The machine drops a state that an erasure may have passed.
-            onRead(read, end.mayPassErasure() ? after.state() : run.state(), end);
+            if (step.pauseNanosMax() > 0) {
+                TimeUnit.NANOSECONDS.sleep(ThreadLocalRandom.current().nextLong(step.pauseNanosMax()));
+            }
+            end = read.run().read(log.pages(streams));
         } catch (Failure.LogGone e) {
+            if (!continues) {
+                throw e;
+            }
             tell(machine::forget);
+            return;
+        } catch (InterruptedException | Failure e) {
+            shared.unfinished().set(read);
+            throw e;
         }
-    }
-
-    /** Only the end of a read tells whether events were erased, so such a stream is folded a second time. */
-    private void load(AggregateMachine.Read<S> read) throws InterruptedException {
-        Fold<S, T> fold = aggregate.fold;
-        Fold.Run<S, T> run = new Fold.Run<>(fold, fold.initial(), LogPosition.NOWHERE);
-        ReadResult end = log.pages(streams).readWhole(run);
-        if (end.hasOmittedErased()) {
-            run = new Fold.Run<>(fold, fold.ifErased(), LogPosition.NOWHERE);
-            end = log.pages(streams).readWhole(run);
-        }
-        onRead(read, run.state(), end);
-    }
-
-    private void onRead(AggregateMachine.Read<S> read, S state, ReadResult end) {
         log.onRead(end);
-        tell(now -> machine.onRead(read, state, end, now));
+        if (step.after() != null) {
+            aggregate.onRead(read.run().hasEvents());
+        }
+        if (continues && end.mayPassErasure()) {
+            // Not even a failure of the fold counts, since an erased event may have caused it.
+            tell(machine::forget);
+        } else {
+            S state = read.run().state();
+            tell(now -> machine.onRead(read.step(), state, read.run().keys, end, now));
+        }
     }
 
-    private void decide(AggregateMachine.Decide<S> on, Function<? super S, Append<? extends T>> decide)
+    private void attempt(AggregateMachine.Decide<S> on, Function<? super S, Append<? extends T>> decide)
             throws InterruptedException {
-        S copy = aggregate.fold.copy().apply(on.state());
-        Fold.Run<S, T> run = new Fold.Run<>(aggregate.fold, on.state(), LogPosition.NOWHERE);
+        S own = aggregate.fold.handOut(on.state());
+        S folded = on.state();
         AtomicAppend encoded = null;
         thrown = null;
         try {
-            decided = Objects.requireNonNull(decide.apply(copy),
+            decided = Objects.requireNonNull(decide.apply(own),
                     "the function of an update has returned null; Append.empty() writes nothing").otherwiseTo(streams);
-            encoded = decided.values.isEmpty() && decided.moves.isEmpty() ? null : encode(run);
+            if (!decided.values.isEmpty() || !decided.moves.isEmpty()) {
+                decided = key == null ? decided : key.mark(decided, streams);
+                List<AtomicAppend.Value> values = log.valuesOf(decided);
+                folded = stateAfter(on.state(), values);
+                encoded = encode(values);
+            }
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception | AssertionError e) {
@@ -186,25 +277,35 @@ final class AggregateCall<S, T> {
         if (append == null) {
             aggregate.onRead(true);
         }
-        S after = append == null ? on.state() : run.state();
+        S after = folded;
         tell(now -> machine.onDecided(command, on, append, after, now));
         closePermit();
     }
 
     /** Folds the events from their bytes, so that the kept state is the one that a read would give. */
-    private AtomicAppend encode(Fold.Run<S, T> run) throws InterruptedException {
+    private S stateAfter(S before, List<AtomicAppend.Value> values) {
+        S state = aggregate.fold.handOut(before);
+        for (AtomicAppend.Value value : values) {
+            if (!value.labels().streams().containsAll(streams)) {
+                continue;
+            }
+            if (aggregate.fold.isInPlace()) {
+                // Only a read folds this event, and must be able to decode it.
+                var unused = log.codec().decode(value.bytes().toByteArray());
+            } else {
+                state = aggregate.fold.apply(state, streams.getFirst(), UNWRITTEN, value.labels(), value.bytes());
+            }
+        }
+        return state;
+    }
+
+    private AtomicAppend encode(List<AtomicAppend.Value> values) throws InterruptedException {
         if (decided.conditions.size() >= StreamLimits.CONDITIONS_MAX) {
             throw new IllegalArgumentException("a command has " + decided.conditions.size()
                     + " conditions beside that of its stream; must have fewer than " + StreamLimits.CONDITIONS_MAX);
         }
         log.updates().strays().check(streams, decided);
-        List<AtomicAppend.Value> values = log.valuesOf(decided);
         AtomicAppend append = Log.atomic(decided, values);
-        for (AtomicAppend.Value value : values) {
-            if (value.labels().streams().containsAll(streams)) {
-                run.add(value.bytes());
-            }
-        }
         span = span == null ? log.traced().start(decided) : span;
         TraceContext trace = span == null || command.isAlone() ? null : log.traceOf(span, decided);
         return trace == null ? append : trace.addTo(append, ProtocolLimits.VALUE_BYTES_USUAL);
@@ -212,7 +313,7 @@ final class AggregateCall<S, T> {
 
     private void send(AggregateMachine.Send<S> send) {
         LogPosition next = send.basis().next();
-        Position since = Position.of(send.basis().log(), next.instance(), next.index());
+        since = Position.of(send.basis().log(), next.instance(), next.index());
         log.send(decided.ifUnchanged(streams.getFirst(), since), send.append(),
                 outcome -> tell(now -> machine.onOutcome(command, outcome, now)));
     }
@@ -222,6 +323,9 @@ final class AggregateCall<S, T> {
         if (outcome != null) {
             log.complete(position, outcome);
             thrown = position.isCompletedExceptionally() ? position.exceptionNow() : null;
+            thrown = thrown == null || key == null ? thrown : key.explain(thrown, command.hasErased());
+        } else if (key != null && command.hasErased()) {
+            key.requireUnused(log, command.basis().log(), command.basis().next(), streams);
         }
         if (thrown != null) {
             Update.<RuntimeException>rethrow(thrown);

@@ -2,6 +2,7 @@ package io.synod;
 
 import io.synod.protocol.stream.Labels;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ public final class Append<T> {
      * @throws IllegalStateException if the append has no value
      */
     public Append<T> to(String... streams) {
-        return withLabels(last().in(List.of(streams)).labels);
+        return with(last(), values.getLast().in(List.of(streams)));
     }
 
     /** Assigns the values that have no stream yet to streams. */
@@ -117,21 +118,37 @@ public final class Append<T> {
      * @throws IllegalStateException if the append has no value
      */
     public Append<T> header(String name, String text) {
-        Map<String, String> all = new LinkedHashMap<>(last().labels.headers());
-        all.put(name, text);
-        return withLabels(new Labels(last().labels.streams(), all));
+        return header(last(), name, text);
     }
 
-    private Value<T> last() {
+    Append<T> header(int index, String name, String text) {
+        Value<T> old = values.get(index);
+        Map<String, String> all = new LinkedHashMap<>(old.labels.headers());
+        all.put(name, text);
+        return with(index, new Value<>(old.value, new Labels(old.labels.streams(), all)));
+    }
+
+    private int last() {
         if (values.isEmpty()) {
             throw new IllegalStateException("streams and headers belong to a value, and this append has none yet");
         }
-        return values.getLast();
+        return values.size() - 1;
     }
 
-    private Append<T> withLabels(Labels labels) {
-        return new Append<>(plus(values.subList(0, values.size() - 1), new Value<>(last().value, labels)), conditions,
-                moves, key, streamsOfAll, tracing);
+    private Append<T> with(int index, Value<T> value) {
+        List<Value<T>> all = new ArrayList<>(values);
+        all.set(index, value);
+        return new Append<>(all, conditions, moves, key, streamsOfAll, tracing);
+    }
+
+    /** Returns the index of the first value that belongs to any of the streams; -1 if there is none. */
+    int indexIn(List<String> streams) {
+        for (int i = 0; i < values.size(); i++) {
+            if (!Collections.disjoint(values.get(i).labels.streams(), streams)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     /**
@@ -192,7 +209,8 @@ public final class Append<T> {
 
     /**
      * Gives the append an idempotency key, which works as in {@link Log#append(Object, String)}. If you repeat an
-     * append that has succeeded, the repeat returns the original position, even if the conditions no longer hold.
+     * append that has succeeded, the repeat returns the original position, even if the conditions no longer hold. In an
+     * update or a command, give the key to the call instead, since the function may decide otherwise on a repeat.
      */
     public Append<T> withKey(String idempotencyKey) {
         return new Append<>(values, conditions, moves, idempotencyKey, streamsOfAll, tracing);

@@ -1,51 +1,104 @@
 package io.synod;
 
+import io.synod.internal.aggregate.KeptState;
+import io.synod.internal.aggregate.WrittenKeys;
 import io.synod.internal.read.LogFeed;
+import io.synod.internal.read.LogPages;
+import io.synod.internal.read.ReadResult;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.Labels;
+import io.synod.read.LogEnd;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** How the states of an {@link Aggregate} follow from events. */
-record Fold<S, T>(S initial, S ifErased, BiFunction<? super S, ? super T, ? extends S> evolve, UnaryOperator<S> copy,
-        Codec<T> codec) {
+/**
+ * How the states of an {@link Aggregate} follow from events.
+ *
+ * @param ifErased null if a stream with erased events begins as any other
+ * @param copy null if states are folded in place
+ */
+record Fold<S, T>(Supplier<? extends S> initial, @Nullable Supplier<? extends S> ifErased,
+        BiFunction<S, AggregateEvent<T>, S> evolve, @Nullable UnaryOperator<S> copy, Codec<T> codec) {
 
-    Fold {
-        Objects.requireNonNull(initial, "the initial state is null; use an Optional for a stream without a state");
-        Objects.requireNonNull(ifErased, "the state of an erased stream is null");
+    static final String NO_STATE = "the initial state is null; use an Optional for a stream without a state";
+
+    boolean isInPlace() {
+        return copy == null;
     }
 
-    /** Folds the events of a read as they come, so that only one page is in memory. Not thread-safe. */
+    /** Returns what an application's function gets of a state. */
+    S handOut(S state) {
+        return copy == null ? state : copy.apply(state);
+    }
+
+    S apply(S state, String stream, Position at, Labels labels, Bytes event) {
+        T value = codec.decode(event.toByteArray());
+        return Objects.requireNonNull(
+                evolve.apply(state, new AggregateEvent<>(stream, at, labels.streams(), labels.headers(), value)),
+                "the function that folds an event has returned null");
+    }
+
+    /**
+     * Folds the events of a read as they come, so that only one page is in memory. If the read breaks off, another
+     * thread may go on with it. Not thread-safe.
+     */
     static final class Run<S, T> implements LogFeed.Consumer {
 
-        private final Fold<S, T> fold;
-        private final LogPosition from;
-        private S state;
-        private boolean hasEvents;
-        private @Nullable RuntimeException failure;
+        WrittenKeys keys = new WrittenKeys();
 
-        /** @param from the state has all events before this position, and is left unchanged */
-        Run(Fold<S, T> fold, S state, LogPosition from) {
+        private final Fold<S, T> fold;
+        private final String stream;
+        private final @Nullable KeptState<S> after;
+        private final @Nullable LogPosition until;
+        private S state;
+        private boolean beganErased;
+        private boolean hasEvents;
+        private @Nullable Exception failure;
+        private @Nullable ReadResult soFar;
+        private @Nullable LogEnd end;
+        private String log = "";
+        private long millis;
+
+        /**
+         * @param after the state that is continued; null to begin with the initial one
+         * @param until only the events before this position are folded; null for all
+         */
+        Run(Fold<S, T> fold, String stream, @Nullable KeptState<S> after, @Nullable LogPosition until) {
             this.fold = fold;
-            this.state = state;
-            this.from = from;
+            this.stream = stream;
+            this.after = after;
+            this.until = until;
+            this.state = after == null ? Objects.requireNonNull(fold.initial.get(), NO_STATE) : after.state();
         }
 
-        void add(Bytes event) {
-            S own = hasEvents ? state : fold.copy.apply(state);
-            hasEvents = true;
-            state = Objects.requireNonNull(fold.evolve.apply(own, fold.codec.decode(event.toByteArray())),
-                    "the function that folds an event has returned null");
+        /** Only the end of a read tells whether events were erased, so such a stream may be folded a second time. */
+        ReadResult read(LogPages pages) throws InterruptedException {
+            ReadResult result = soFar != null && end != null ? pages.resume(soFar, end, this)
+                    : after == null ? pages.readWhole(this)
+                    : pages.readAfter(after.log(), after.readFrom(), false, null, this);
+            if (after != null || beganErased || fold.ifErased == null || !result.hasOmittedErased()) {
+                return result;
+            }
+            state = Objects.requireNonNull(fold.ifErased.get(), NO_STATE);
+            keys = new WrittenKeys();
+            beganErased = true;
+            hasEvents = false;
+            failure = null;
+            soFar = null;
+            return read(pages);
         }
 
         /** Throws what the fold has thrown during a read, which counts only if the read began with the right state. */
         S state() {
             if (failure != null) {
-                throw failure;
+                Update.<RuntimeException>rethrow(failure);
             }
             return state;
         }
@@ -56,13 +109,37 @@ record Fold<S, T>(S initial, S ifErased, BiFunction<? super S, ? super T, ? exte
 
         @Override
         public void labeled(long instance, int index, LabeledValue value) {
+            LogPosition at = new LogPosition(instance, index);
+            if (failure != null || (after != null && at.isBefore(after.next()))
+                    || (until != null && !at.isBefore(until))) {
+                return;
+            }
             try {
-                if (failure == null && !new LogPosition(instance, index).isBefore(from)) {
-                    add(value.value());
-                }
-            } catch (RuntimeException e) {
+                Labels labels = value.labels();
+                keys.note(labels.headers(), at, millis);
+                S own = hasEvents ? state : fold.handOut(state);
+                hasEvents = true;
+                state = fold.apply(own, stream, new Position(log, instance, index), labels, value.value());
+            } catch (Exception e) {
+                // A checked exception from Kotlin must not pass for a read that has broken off between two pages.
                 failure = e;
             }
+        }
+
+        @Override
+        public void paged(ReadResult soFar, LogEnd end) {
+            this.soFar = soFar;
+            this.end = end;
+        }
+
+        @Override
+        public void log(LogId of) {
+            log = of.toString();
+        }
+
+        @Override
+        public void time(long millis) {
+            this.millis = millis;
         }
 
         @Override

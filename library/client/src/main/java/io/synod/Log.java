@@ -2,6 +2,7 @@ package io.synod;
 
 import io.synod.answer.ErasureList;
 import io.synod.internal.Failure;
+import io.synod.internal.aggregate.CopyCheck;
 import io.synod.internal.append.Appender;
 import io.synod.internal.read.ConsumerClient;
 import io.synod.internal.read.ErasureClient;
@@ -38,6 +39,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +106,7 @@ public final class Log<T> {
         return submit(Labels.NONE.attachTo(encoded(value)), checked(key));
     }
 
-    private static String checked(String key) {
+    static String checked(String key) {
         if (key.isEmpty() || key.length() > 64 || !key.chars().allMatch(c -> c > ' ' && c < 0x7F)) {
             throw new IllegalArgumentException(
                     "the key '" + key + "' must have 1 to 64 characters of printable ASCII, and no blank");
@@ -224,14 +226,29 @@ public final class Log<T> {
     }
 
     /**
-     * Returns an aggregate, which keeps the states of streams so that a command need not read its stream.
+     * Returns an aggregate, which keeps the states of streams so that a command reads only what is new.
+     *
+     * @param initial makes a new state for a stream without events. States are never copied, and may be of any type
+     * @param evolve returns the state after an event, and depends on nothing else. It may change its argument, and runs
+     *     on the threads of commands. It gets an event only once that is in the log, so it should not throw
+     */
+    public <S> Aggregate<S, T> aggregateFrom(Supplier<S> initial, BiFunction<S, AggregateEvent<T>, S> evolve) {
+        return new Aggregate<>(this, new Fold<>(initial, null, evolve, null, codec));
+    }
+
+    /**
+     * Returns an aggregate that {@linkplain Aggregate#copiedBy copies} its states. Prefer {@link #aggregateFrom}, since
+     * a copy may behave otherwise than its original. Here an event that cannot be folded is not written, and commands
+     * that wait for one stream share an append, unless they have a key, a move or a condition.
      *
      * @param initial the state of a stream without events, which must not be changed afterwards
      * @param evolve returns the state after an event, and depends on nothing else. It may change its argument, and runs
      *     on the threads of commands
      */
     public <S> Aggregate<S, T> aggregate(S initial, BiFunction<S, ? super T, S> evolve) {
-        return new Aggregate<>(this, new Fold<>(initial, initial, evolve, updates.copies()::copyOf, codec));
+        Objects.requireNonNull(initial, Fold.NO_STATE);
+        return new Aggregate<>(this, new Fold<S, T>(() -> initial, null,
+                (state, event) -> evolve.apply(state, event.value()), new CopyCheck(updates.copies())::copyOf, codec));
     }
 
     LogPages pages(List<String> streams) {

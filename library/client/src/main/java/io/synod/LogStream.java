@@ -114,7 +114,17 @@ public final class LogStream<T> {
      * @throws SynodException also if no learner answers, or the thread is interrupted
      */
     public Optional<Position> update(Function<? super History<T>, Append<? extends T>> decide) {
-        return new Update<>(log, this, names, null, true).run(decide);
+        return new Update<>(log, this, names, null, true, null).run(decide);
+    }
+
+    /**
+     * Works as {@link #update(Function)} does, under an idempotency key, as
+     * {@link Aggregate#update(String, String, Function)} describes. A repeat returns the first call's position.
+     *
+     * @param key identifies the request; null for none
+     */
+    public Optional<Position> update(@Nullable String key, Function<? super History<T>, Append<? extends T>> decide) {
+        return CallKey.run(key, own -> new Update<>(log, this, names, null, true, own).run(decide));
     }
 
     /**
@@ -124,7 +134,7 @@ public final class LogStream<T> {
      * @throws LogGoneException if that position is not retained
      */
     public Optional<Position> update(Position from, Function<? super History<T>, Append<? extends T>> decide) {
-        return new Update<>(log, this, names, Objects.requireNonNull(from, "from"), false).run(decide);
+        return new Update<>(log, this, names, Objects.requireNonNull(from, "from"), false, null).run(decide);
     }
 
     /**
@@ -132,7 +142,7 @@ public final class LogStream<T> {
      * needs only the newest values, or asks {@link History#isComplete} itself.
      */
     public Optional<Position> updateRetained(Function<? super History<T>, Append<? extends T>> decide) {
-        return new Update<>(log, this, names, null, false).run(decide);
+        return new Update<>(log, this, names, null, false, null).run(decide);
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.synod;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -15,12 +14,7 @@ final class StrayUpdateWarning {
     private long dueNanos = System.nanoTime();
 
     void check(List<String> read, Append<?> placed) {
-        for (Append.Value<?> value : placed.values) {
-            if (!Collections.disjoint(value.labels().streams(), read)) {
-                return;
-            }
-        }
-        if (!placed.values.isEmpty() && isDue(System.nanoTime())) {
+        if (!placed.values.isEmpty() && placed.indexIn(read) < 0 && isDue(System.nanoTime())) {
             System.getLogger(StrayUpdateWarning.class.getName()).log(System.Logger.Level.WARNING,
                     "An update of " + read + " writes only to other streams, so the next update will not see it, and"
                             + " may decide the same again. A value with streams of its own goes only to those; name"

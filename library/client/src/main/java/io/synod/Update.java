@@ -2,10 +2,12 @@ package io.synod;
 
 import io.synod.internal.aggregate.ErasureWatch;
 import io.synod.internal.aggregate.ValueCopies;
+import io.synod.internal.aggregate.WrittenKeys;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.SeenLog;
 import io.synod.internal.read.UpdateMachine;
 import io.synod.internal.read.UpdateQueue;
+import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.read.LogEnd;
 import java.time.Duration;
@@ -38,6 +40,7 @@ final class Update<T> {
     private final List<String> streams;
     private final @Nullable Position from;
     private final boolean needsWhole;
+    private final @Nullable CallKey key;
     /** Why the last attempt has written nothing; null if the function had nothing to write. */
     private @Nullable Throwable failure;
     private @Nullable Position written;
@@ -50,7 +53,8 @@ final class Update<T> {
      * @param needsWhole whether a history is refused if retention may have cut it
      * @throws IllegalArgumentException unless there are streams, and none of them is a prefix
      */
-    Update(Log<T> log, LogStream<T> view, List<String> streams, @Nullable Position from, boolean needsWhole) {
+    Update(Log<T> log, LogStream<T> view, List<String> streams, @Nullable Position from, boolean needsWhole,
+            @Nullable CallKey key) {
         if (streams.isEmpty()) {
             throw new IllegalArgumentException("an update needs named streams, and cannot guard the whole log");
         }
@@ -60,6 +64,7 @@ final class Update<T> {
         this.streams = streams.size() == 1 ? streams : streams.stream().distinct().toList();
         this.from = from;
         this.needsWhole = needsWhole;
+        this.key = key;
     }
 
     Optional<Position> run(Function<? super History<T>, Append<? extends T>> decide) {
@@ -115,20 +120,34 @@ final class Update<T> {
             UpdateMachine<StreamEntry<byte[]>> machine) {
         var known = Objects.requireNonNull(machine.known());
         failure = null;
-        Append<? extends T> append;
-        CompletableFuture<Position> outcome;
+        if (key != null) {
+            WrittenKeys keys = new WrittenKeys();
+            known.entries().forEach(one -> keys.note(one.headers(), one.position().place(), one.time().toEpochMilli()));
+            LogPosition first = keys.firstOf(key.text);
+            if (first != null) {
+                written = Log.positionOf(known.end().log(), first);
+                return new UpdateMachine.End();
+            }
+        }
+        Append<? extends T> append = Append.empty();
+        CompletableFuture<Position> outcome = null;
         try {
             History<T> history = view.historyOf(decoded(known.entries()), known.end(), false);
             append = Objects.requireNonNull(decide.apply(history),
                     "the function of an update has returned null; Append.empty() writes nothing");
-            if (append.values.isEmpty() && append.moves.isEmpty()) {
-                return new UpdateMachine.End();
+            if (!append.values.isEmpty() || !append.moves.isEmpty()) {
+                append = append.otherwiseTo(streams);
+                append = key == null ? append : key.mark(append, streams);
+                log.updates().strays().check(streams, append);
+                outcome = log.append(append.guardedBy(history));
             }
-            append = append.otherwiseTo(streams);
-            log.updates().strays().check(streams, append);
-            outcome = log.append(append.guardedBy(history));
         } catch (Exception | AssertionError e) {
             failure = e;
+        }
+        if (outcome == null) {
+            if (key != null && known.end().hasOmittedErased()) {
+                key.requireUnused(log, known.end().log(), known.end().next(), streams);
+            }
             return new UpdateMachine.End();
         }
         try {
@@ -136,6 +155,7 @@ final class Update<T> {
             return new UpdateMachine.End();
         } catch (ExecutionException e) {
             failure = e.getCause() instanceof SynodException told ? told : SynodException.of(e);
+            failure = key == null ? failure : key.explain(failure, known.end().hasOmittedErased());
             return afterRefusal(failure, append, machine);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -3,6 +3,7 @@ package io.synod.internal.aggregate;
 import io.synod.client.output.RefusalReason;
 import io.synod.internal.read.ReadResult;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.StreamLimits;
@@ -18,9 +19,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the steps of all commands of one client on one stream (rules T18 and T19). A command decides on the state
+ * Decides the steps of all commands of one client on one stream (rules T18 to T20). A command decides on the state
  * that the command before it has left, and joins the last <em>batch</em>. Only the first batch is under way. If it
  * fails, all later commands decide again. Each caller asks for its {@linkplain #next next step} until that is the end.
+ *
+ * <p>A state that is folded <em>in place</em> cannot be taken back. It therefore gets only events that were read, and a
+ * command waits for the batch before it.
  *
  * @param <S> the type of the state
  * @param <C> the type of callers
@@ -45,7 +49,13 @@ public final class AggregateMachine<S, C> {
      * @param after the state that is continued; null to fold the whole stream
      * @param pauseNanosMax the caller first waits for a random time below this one
      */
-    public record Read<S>(@Nullable KeptState<S> after, long pauseNanosMax, long nanos) implements Step<S> {}
+    public record Read<S>(@Nullable KeptState<S> after, long pauseNanosMax, long nanos) implements Step<S> {
+
+        /** Returns whether it pays to finish this read in place of a later one. */
+        public boolean serves(Read<S> later) {
+            return later.after == null || (after != null && after.next().equals(later.after.next()));
+        }
+    }
 
     /** The caller runs the function, and answers with {@link #onDecided}. */
     public record Decide<S>(S state) implements Step<S> {}
@@ -59,22 +69,29 @@ public final class AggregateMachine<S, C> {
     /** @param outcome that of the command's own values; null if its decision to write nothing stands */
     public record End<S>(@Nullable AppendOutcome outcome) implements Step<S> {}
 
+    /** The command ends, since an earlier call has written under its key. */
+    public record Repeat<S>(LogId log, LogPosition first) implements Step<S> {}
+
     /** One call. */
     public final class Command {
 
         private final C caller;
+        private final @Nullable String key;
         private final long calledNanos;
         private boolean prefersRead;
         private boolean needsRead;
         private boolean isAlone;
+        private boolean takesState;
         private @Nullable Batch batch;
         private @Nullable AtomicAppend append;
         /** The state on which the command has decided to write nothing. */
         private @Nullable S declined;
+        private @Nullable KeptState<S> basis;
         private @Nullable End<S> end;
 
-        private Command(C caller, long calledNanos, boolean prefersRead) {
+        private Command(C caller, @Nullable String key, long calledNanos, boolean prefersRead) {
             this.caller = caller;
+            this.key = key;
             this.calledNanos = calledNanos;
             this.prefersRead = prefersRead;
         }
@@ -82,6 +99,21 @@ public final class AggregateMachine<S, C> {
         /** Says that the question about erasures has got no answer. */
         public void readFirst() {
             needsRead = true;
+        }
+
+        /** Says that the application keeps the borrowed state, which therefore must never be folded again. */
+        public void takeState() {
+            takesState = isInPlace;
+        }
+
+        /** Returns the kept state that the last decision rests on, and that does not have the command's key. */
+        public KeptState<S> basis() {
+            return Objects.requireNonNull(basis);
+        }
+
+        /** Returns whether an erasure may have hidden the command's key, so that only the log can tell a repeat. */
+        public boolean hasErased() {
+            return basis != null && basis.hasErased();
         }
 
         /** Returns whether an attempt was refused, so that the next has nothing but the command's own values. */
@@ -113,24 +145,26 @@ public final class AggregateMachine<S, C> {
 
         /** A repeat under a key succeeds without writing, so only a read tells the state after it. */
         boolean hidesState() {
-            return values == 0 || appends.getFirst().hasKey();
+            return isInPlace || values == 0 || appends.getFirst().hasKey();
         }
     }
 
     private final String stream;
+    private final boolean isInPlace;
     private final ArrayDeque<Batch> batches = new ArrayDeque<>(1);
     private final ArrayDeque<C> woken = new ArrayDeque<>(1);
     private @Nullable KeptState<S> kept;
     private boolean isStale;
     private int conflicts;
 
-    public AggregateMachine(String stream) {
+    public AggregateMachine(String stream, boolean isInPlace) {
         this.stream = stream;
+        this.isInPlace = isInPlace;
     }
 
     /** @param prefersRead whether the kept state is likely to be of no use without a read */
-    public Command call(C caller, boolean prefersRead, long nowNanos) {
-        return new Command(caller, nowNanos, prefersRead);
+    public Command call(C caller, @Nullable String key, boolean prefersRead, long nowNanos) {
+        return new Command(caller, key, nowNanos, prefersRead || isInPlace || key != null);
     }
 
     /** @param gap null if the client knows none */
@@ -142,6 +176,9 @@ public final class AggregateMachine<S, C> {
         if (command.batch != null) {
             return sendOrWait(command, command.batch, nowNanos);
         }
+        if (isInPlace && !batches.isEmpty()) {
+            return decideOrWait(command, Objects.requireNonNull(kept));
+        }
         KeptState<S> known = kept == null || gap == null ? kept : kept.checkedBy(gap);
         kept = known;
         if (known == null || isStale
@@ -152,10 +189,32 @@ public final class AggregateMachine<S, C> {
             boolean hasAsked = command.needsRead || gap != null && gap.askedNanos() - command.calledNanos > 0;
             return hasAsked || known.checked() == 0 ? read(nowNanos) : new AskErasures<>(known);
         }
+        command.basis = known;
+        if (isRepeat(command, known)) {
+            return new Repeat<>(known.log(), Objects.requireNonNull(known.keys().firstOf(command.key)));
+        }
         if (batches.isEmpty() && command.declined == known.state()) {
             return new End<>(null);
         }
         return decideOrWait(command, known);
+    }
+
+    private boolean isRepeat(Command command, KeptState<S> known) {
+        return known.keys().firstOf(command.key) != null;
+    }
+
+    /**
+     * Says that the caller takes the step that it has just got. If the step has a state that is folded in place, nobody
+     * else gets that state before the caller's answer. So a state whose fold has failed is never used again.
+     */
+    public void borrow(Step<S> step) {
+        if (isExclusive(step)) {
+            kept = null;
+        }
+    }
+
+    private boolean isExclusive(Step<S> step) {
+        return isInPlace && (step instanceof Read || step instanceof Decide);
     }
 
     private Step<S> decideOrWait(Command command, KeptState<S> known) {
@@ -188,12 +247,13 @@ public final class AggregateMachine<S, C> {
         return new Send<>(all.withConditions(conditions), basis);
     }
 
-    /** Takes the state after the values that a read has found from {@link KeptState#next} on. */
-    public void onRead(Read<S> read, S state, ReadResult end, long nowNanos) {
+    /** Takes the state after the values that a read has found from {@link KeptState#next} on, and their keys. */
+    public void onRead(Read<S> read, S state, WrittenKeys keys, ReadResult end, long nowNanos) {
         forget(nowNanos);
         if (read.after == null || !end.mayPassErasure() && end.log().equals(read.after.log())) {
             kept = new KeptState<>(state, end.log(), end.next(), end.mayPassErasure() ? 0 : end.next().instance(),
-                    read.nanos, read.nanos);
+                    read.nanos, read.nanos, read.after == null ? keys : read.after.keys().addAll(keys),
+                    read.after == null ? end.hasOmittedErased() : read.after.hasErased());
         }
     }
 
@@ -222,7 +282,14 @@ public final class AggregateMachine<S, C> {
     public void onDecided(Command command, Decide<S> step, @Nullable AtomicAppend append, S after, long nowNanos) {
         command.declined = append == null ? step.state : null;
         command.prefersRead |= append == null || append.hasKey();
-        if (isOvertaken(step)) {
+        if (isInPlace && batches.isEmpty()) {
+            kept = command.takesState ? command.basis().unchecked() : command.basis;
+            isStale = command.takesState && append == null;
+        }
+        if (isInPlace && append == null) {
+            // A read has confirmed the state since the call.
+            command.end = new End<>(null);
+        } else if (isOvertaken(step)) {
             command.end = retry(command, null, nowNanos);
         } else if (append != null && !escapesCondition(command, append)) {
             add(command, append, after);
@@ -305,7 +372,7 @@ public final class AggregateMachine<S, C> {
             return;
         }
         kept = new KeptState<>(batch.state, at.log(), new LogPosition(at.instance(), at.index() + batch.values),
-                before.checked(), before.checkedNanos(), batch.sentNanos);
+                before.checked(), before.checkedNanos(), batch.sentNanos, before.keys(), before.hasErased());
         wakeSender();
     }
 

@@ -39,7 +39,7 @@ public final class ValueCopies {
             return (S) Objects.requireNonNull(copy(state));
         } catch (RuntimeException e) {
             throw new IllegalArgumentException("a state of " + state.getClass().getName() + " cannot be copied, so"
-                    + " give Aggregate.copiedBy a function for that: " + e.getMessage(), e);
+                    + " use Log.aggregateFrom, or give Aggregate.copiedBy a function: " + e.getMessage(), e);
         }
     }
 

@@ -12,6 +12,7 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;
+import io.synod.read.LogEnd;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
 import io.synod.submission.concurrent.HedgedCalls;
@@ -53,6 +54,9 @@ public final class LogFeed implements AutoCloseable {
 
         /** Says that the feed was to begin with values that retention has dropped (rule T10). */
         default void dropped() {}
+
+        /** Says how far a forward read of pages has come before each further page, and how far it has to come. */
+        default void paged(ReadResult soFar, LogEnd end) {}
 
         /** Names the log that the next values are of. */
         default void log(LogId log) {}

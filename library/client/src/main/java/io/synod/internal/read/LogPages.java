@@ -76,7 +76,7 @@ public final class LogPages {
     public ReadResult read(LogId log, ReadStart from, boolean needsWhole, @Nullable LogEnd seen,
             LogFeed.Consumer consumer) throws InterruptedException {
         Page page = page(null, request(log, from, seen), needsWhole ? Demand.WHOLE : Demand.ERASURES);
-        return readOn(page, from, false, consumer);
+        return readOn(page, from, false, false, consumer);
     }
 
     /** Does the same from where an earlier read has ended, and also says whether an erasure has come in between. */
@@ -84,25 +84,39 @@ public final class LogPages {
             LogFeed.Consumer consumer) throws InterruptedException {
         ReadStart from = new ReadStart.At(next);
         Page page = page(null, request(log, from, seen), needsWhole ? Demand.WHOLE : Demand.ERASURES);
-        return readOn(page, from, page.losses.mayPassErasure(), consumer);
+        return readOn(page, from, page.losses.mayPassErasure(), false, consumer);
     }
 
-    private ReadResult readOn(Page first, ReadStart from, boolean followsErasure, LogFeed.Consumer consumer)
-            throws InterruptedException {
+    /** Goes on with a read that has broken off, from what its consumer was {@linkplain LogFeed.Consumer#paged told}. */
+    public ReadResult resume(ReadResult soFar, LogEnd end, LogFeed.Consumer consumer) throws InterruptedException {
+        ReadStart from = new ReadStart.At(soFar.next());
+        Page page = page(null, request(soFar.log(), from, end), Demand.ERASURES);
+        return readOn(page, from, soFar.mayPassErasure() || !page.content.log().equals(soFar.log()),
+                soFar.hasOmittedErased(), consumer);
+    }
+
+    private ReadResult readOn(Page first, ReadStart from, boolean followsErasure, boolean followsErased,
+            LogFeed.Consumer consumer) throws InterruptedException {
         Page page = first;
         boolean isComplete = from != ReadStart.Edge.EARLIEST || !page.losses.mayHaveDropped();
-        boolean hasOmittedErased = false;
+        boolean hasOmittedErased = followsErased;
         boolean mayPassErasure = followsErasure;
         LogEnd end = new LogEnd(page.content.log(), page.content.last());
         while (true) {
             give(page, consumer);
             hasOmittedErased |= page.losses.hasOmittedErased();
             mayPassErasure |= page.losses.mayMeetErasure();
+            boolean hasMoved = !from.equals(new ReadStart.At(page.content.next()));
+            long served = hasMoved ? page.content.next().instance() : page.content.last() + 1;
+            ReadResult soFar = new ReadResult(page.content.log(), page.content.next(), served, isComplete,
+                    hasOmittedErased, mayPassErasure);
             if (page.content.next().instance() > end.instance()) {
-                boolean hasMoved = !from.equals(new ReadStart.At(page.content.next()));
-                long served = hasMoved ? page.content.next().instance() : page.content.last() + 1;
-                return new ReadResult(page.content.log(), page.content.next(), served, isComplete, hasOmittedErased,
-                        mayPassErasure);
+                return soFar;
+            }
+            consumer.paged(soFar, end);
+            // An embedded member gives its pages without a wait that would notice this.
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
             }
             // The first page has said where the read ends, so the other pages need no read index.
             page = page(page.learner, request(page.content.log(), new ReadStart.At(page.content.next()), end),

@@ -35,12 +35,12 @@ class AggregateMachineTests {
     private static final AppendOutcome CONFLICT = new AppendOutcome.Conflicting(LOG,
             List.of(new AppendOutcome.Conflict(false, "s", LogPosition.atStartOf(5), LogPosition.atStartOf(6))));
 
-    private final AggregateMachine<String, Caller> machine = new AggregateMachine<>("s");
+    private final AggregateMachine<String, Caller> machine = new AggregateMachine<>("s", false);
     private long nanos;
 
     private final class Caller {
 
-        final AggregateMachine<String, Caller>.Command command = machine.call(this, false, ++nanos);
+        final AggregateMachine<String, Caller>.Command command = machine.call(this, null, false, ++nanos);
 
         /** Returns the next step in a log without erasures. */
         Step<String> next() {
@@ -49,7 +49,7 @@ class AggregateMachineTests {
         }
 
         void read(String state) {
-            machine.onRead((Read<String>) next(), state,
+            machine.onRead((Read<String>) next(), state, new WrittenKeys(),
                     new ReadResult(LOG, LogPosition.atStartOf(5), 5, true, false, false), nanos);
         }
 
@@ -97,7 +97,7 @@ class AggregateMachineTests {
 
     @Test
     void t18AKeptStateNeedsAGapThatReachesFromItsReadToTheCall() {
-        var command = machine.call(new Caller(), false, 10);
+        var command = machine.call(new Caller(), null, false, 10);
 
         assertThat(machine.next(command, new ErasureGap(LOG, 5, 6, 10), 20)).isInstanceOf(AskErasures.class);
         assertThat(machine.next(command, new ErasureGap(LOG, 7, 9, 11), 20)).isInstanceOf(Read.class);
