@@ -12,18 +12,24 @@ public final class CommandCall {
 
     record Decision(List<String> state, @Nullable String firstValue, long made) {}
 
+    record Repeat(@Nullable Place first, long told) {}
+
     final String stream;
+    final @Nullable String key;
     final long began;
     final List<Decision> decisions = new ArrayList<>(1);
     long confirmed = Clock.NEVER;
+    @Nullable Decision result;
+    @Nullable Repeat repeat;
 
     private final Clock clock;
     private final String caller;
 
-    CommandCall(Clock clock, String caller, String stream) {
+    CommandCall(Clock clock, String caller, String stream, @Nullable String key) {
         this.clock = clock;
         this.caller = caller;
         this.stream = stream;
+        this.key = key;
         this.began = clock.tick();
     }
 
@@ -45,6 +51,24 @@ public final class CommandCall {
                 throw new IllegalStateException(this + " has decided nothing");
             }
             confirmed = clock.tick();
+        }
+    }
+
+    /** The caller got a result that was made of a state, and was told that a value is written on that state. */
+    public void returned(List<String> state, String firstValue) {
+        synchronized (clock) {
+            result = new Decision(List.copyOf(state), firstValue, clock.tick());
+        }
+    }
+
+    /**
+     * The caller was told that another call has written under its key.
+     *
+     * @param first the place of that write; null if it is said to be erased
+     */
+    public void repeated(@Nullable Place first) {
+        synchronized (clock) {
+            repeat = new Repeat(first, clock.tick());
         }
     }
 

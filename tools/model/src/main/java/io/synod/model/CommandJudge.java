@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Judges the states on which commands have decided against one log. */
+/** Judges the states on which commands have decided, and their answers, against one log. */
 final class CommandJudge {
 
     private final Content content;
@@ -41,7 +41,7 @@ final class CommandJudge {
             Entry written = onlyEntryOf(decision.firstValue());
             // Of several attempts under a key, any may be the one that has written.
             if (written != null && written.submitted().calls.size() == 1) {
-                checkState(call, decision, stream.between(Place.FIRST, written.place()), written);
+                checkState(Promise.COMMAND, call, decision, stream.between(Place.FIRST, written.place()), written);
             }
         }
         if (call.confirmed != Clock.NEVER && isOnlyLog(call.began, call.confirmed)) {
@@ -53,7 +53,54 @@ final class CommandJudge {
                     end = entry.place().plus(1);
                 }
             }
-            checkState(call, last, stream.between(Place.FIRST, end), null);
+            checkState(Promise.COMMAND, call, last, stream.between(Place.FIRST, end), null);
+            checkIsNew(call, last, stream);
+        }
+        CommandCall.Decision result = call.result;
+        if (result != null && isOnlyLog(call.began, result.made())) {
+            Entry written = onlyEntryOf(result.firstValue());
+            if (written != null) {
+                checkState(Promise.ANSWER, call, result, stream.between(Place.FIRST, written.place()), written);
+            }
+            checkIsNew(call, result, stream);
+        }
+        if (call.repeat != null && isOnlyLog(call.began, call.repeat.told())) {
+            checkRepeat(call, call.repeat, stream);
+        }
+    }
+
+    private static boolean hasKeyOf(CommandCall call, Entry entry) {
+        return call.key != null && call.key.equals(entry.submitted().write.key());
+    }
+
+    /** A write names its key in its first event of the stream. Once that is erased, the key may be forgotten. */
+    private void checkIsNew(CommandCall call, CommandCall.Decision counted, Content.Selected stream) {
+        stream.entries.stream().filter(entry -> hasKeyOf(call, entry) && isFirstIn(call.stream, entry))
+                .filter(entry -> counted.state().contains(entry.id())
+                        || (entry.known() < call.began && !erasures.mayBeErased(entry, counted.made())))
+                .findFirst().ifPresent(first -> violations.add(Promise.ANSWER,
+                        "%s is answered as a new one, and repeats %s", call, first));
+    }
+
+    private static boolean isFirstIn(String stream, Entry entry) {
+        return entry.submitted().write.values().subList(0, entry.member().index()).stream()
+                .noneMatch(value -> value.streams().contains(stream));
+    }
+
+    private void checkRepeat(CommandCall call, CommandCall.Repeat repeat, Content.Selected stream) {
+        Place first = repeat.first();
+        boolean isTrue;
+        if (first == null) {
+            isTrue = stream.entries.stream().filter(entry -> hasKeyOf(call, entry) && isFirstIn(call.stream, entry))
+                    .allMatch(entry -> entry.known() > call.began || erasures.mayBeErased(entry, repeat.told()));
+        } else {
+            isTrue = content.select(Selection.ALL).between(first, first.plus(1)).stream().findFirst()
+                    .map(entry -> entry.isNameless() || (hasKeyOf(call, entry) && entry.member().index() == 0))
+                    .orElseGet(() -> !known.isCovered(content.log, first, first.plus(1)));
+        }
+        if (!isTrue) {
+            violations.add(Promise.ANSWER, "%s is told that it repeats a write at %s, and the log has none", call,
+                    first == null ? "an erased place" : first);
         }
     }
 
@@ -80,12 +127,13 @@ final class CommandJudge {
      * @param due the known entries that the state must consist of, unless they are erased
      * @param written the entry that follows them; null if the state's end has no known place
      */
-    private void checkState(CommandCall call, CommandCall.Decision decision, List<Entry> due, @Nullable Entry written) {
+    private void checkState(Promise promise, CommandCall call, CommandCall.Decision decision, List<Entry> due,
+            @Nullable Entry written) {
         String what = call + (written == null ? " ends" : " writes " + written) + " on a state that";
         Set<String> ids = Set.copyOf(decision.state());
         due.stream().filter(entry -> !entry.isNameless() && !ids.contains(entry.id()))
                 .filter(entry -> !erasures.mayBeErased(entry, decision.made())).findFirst()
-                .ifPresent(missed -> violations.add(Promise.COMMAND, "%s lacks %s", what, missed));
+                .ifPresent(missed -> violations.add(promise, "%s lacks %s", what, missed));
         boolean knowsAll = written != null && known.isCovered(content.log, Place.FIRST, written.place())
                 && due.stream().noneMatch(Entry::isNameless);
         Place next = Place.FIRST;
@@ -94,11 +142,11 @@ final class CommandJudge {
             if (entry != null) {
                 if (entry.place().isBefore(next) || !entry.streams().contains(call.stream)
                         || (written != null && !entry.place().isBefore(written.place()))) {
-                    violations.add(Promise.COMMAND, "%s has %s out of place", what, entry);
+                    violations.add(promise, "%s has %s out of place", what, entry);
                 }
                 next = entry.place().plus(1);
             } else if (!entries.containsKey(id) && (knowsAll || inOtherLogs.contains(id) || !answers.mayExist(id))) {
-                violations.add(Promise.COMMAND, "%s has '%s', which is not in the log", what, id);
+                violations.add(promise, "%s has '%s', which is not in the log", what, id);
             }
         }
     }

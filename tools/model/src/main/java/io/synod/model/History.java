@@ -114,8 +114,13 @@ public final class History {
 
     /** Records that a command of an aggregate is called. */
     public CommandCall command(String caller, String stream) {
+        return command(caller, stream, null);
+    }
+
+    /** Records that a command is called with an idempotency key, which its writes must have too. */
+    public CommandCall command(String caller, String stream, @Nullable String key) {
         synchronized (clock) {
-            CommandCall call = new CommandCall(clock, caller, stream);
+            CommandCall call = new CommandCall(clock, caller, stream, key);
             commands.add(call);
             return call;
         }

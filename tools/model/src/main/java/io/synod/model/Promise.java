@@ -26,6 +26,11 @@ public enum Promise {
      * its stream has had, with every value that was known when the command was called.
      */
     COMMAND,
+    /**
+     * A command's result is that of the decision that was written. A call whose key was written before is told so, with
+     * the place of that write, and no other call is.
+     */
+    ANSWER,
     /** Each call of a replicated object takes effect once, at a moment between the call and its answer. */
     LINEARIZABLE_OBJECT,
     /** A lock has one holder at a time, and each holder has a higher fencing number than all earlier holders. */

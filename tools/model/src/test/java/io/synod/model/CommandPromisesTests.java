@@ -51,6 +51,34 @@ class CommandPromisesTests {
         assertThat(scene.broken()).isEqualTo(Collections.nCopies(violations, Promise.COMMAND));
     }
 
+    private CommandCall repeatOfC() {
+        scene.history.write("app", Write.of(Write.Value.of("c", "s")).withKey("k")).acknowledged("L1", at(4));
+        return scene.history.command("app", "s", "k");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4,0", "2,1", "0,1"})
+    void aRepeatIsToldTheFirstPlace(int instance, int violations) {
+        repeatOfC().repeated(instance == 0 ? null : at(instance));
+        assertThat(scene.broken()).isEqualTo(Collections.nCopies(violations, Promise.ANSWER));
+    }
+
+    @Test
+    void aRepeatIsNotRefused() {
+        CommandCall call = repeatOfC();
+        call.decided(List.of("a", "b", "c"), null);
+        call.confirmed();
+        assertThat(scene.broken()).containsExactly(Promise.ANSWER);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a b,0", "a,1", "a b c,1"})
+    void aResultIsMadeOfTheStateBeforeItsValue(String state, int violations) {
+        repeatOfC();
+        scene.history.command("app", "s").returned(List.of(state.split(" ", -1)), "c");
+        assertThat(scene.broken()).isEqualTo(Collections.nCopies(violations, Promise.ANSWER));
+    }
+
     @Test
     void noStateHasWhatWasErasedBeforeTheCall() {
         ErasureCall erasure = scene.history.erase("operator", "s", at(2));

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The commands of aggregates keep the rules T18 and T19, and each shortcut without its safeguard is caught. */
+/** The commands of aggregates keep the rules T18 to T20, and each shortcut without its safeguard is caught. */
 @Isolated("a mutant changes a class for the whole JVM")
 class AggregateRunTests {
 
@@ -32,7 +32,8 @@ class AggregateRunTests {
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();
         assertThat(totals.faults().commands).containsKeys("plain", "declined", "keyed", "repeating", "abandoned",
-                "unknown", "shared append", "shared question", "continued", "met an erasure", "state gone");
+                "unknown", "shared append", "shared question", "continued", "met an erasure", "state gone",
+                "folded in place", "told of a repeat");
         if (Seeds.areAllRun()) {
             assertThat(totals.faults().commands).containsKeys("refused", "met another log");
         }
@@ -58,6 +59,10 @@ class AggregateRunTests {
                         "a command .* has not ended"),
                 Arguments.of("declines on an append before the call", machine, "AggregateMachine$Batch.precedes",
                         STALE),
+                Arguments.of("decides on a repeat", machine, "AggregateMachine.isRepeat",
+                        "a command .* is answered as a new one"),
+                Arguments.of("lends a state to two commands", machine, "AggregateMachine.isExclusive",
+                        "a command .* out of place"),
                 Arguments.of("looks for erasures only after its own append", KeptState.class,
                         "KeptState.outrunsCheck", ERASED));
     }

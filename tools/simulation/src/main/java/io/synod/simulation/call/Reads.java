@@ -21,6 +21,7 @@ import io.synod.simulation.world.ClusterListener;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,7 +34,7 @@ public final class Reads implements ClusterListener {
     private static final int PAGE_VALUES_MAX = 100;
 
     /** A value of the history that a reader has got. */
-    public record Entry(LogPosition position, String id) {}
+    public record Entry(LogPosition position, String id, Map<String, String> headers) {}
 
     /**
      * The selected values from one place up to, and without, another.
@@ -154,7 +155,8 @@ public final class Reads implements ClusterListener {
                 LabeledValue labeled = LabeledValue.of(value.bytes());
                 String id = Payload.idOf(value.bytes());
                 if (id != null) {
-                    entries.add(new Entry(new LogPosition(value.instance(), value.index()), id));
+                    entries.add(new Entry(new LogPosition(value.instance(), value.index()), id,
+                            labeled == null ? Map.of() : labeled.labels().headers()));
                 } else if (labeled != null && labeled.isErased()) {
                     erased.put(new LogPosition(value.instance(), value.index()), labeled.labels().streams());
                 }

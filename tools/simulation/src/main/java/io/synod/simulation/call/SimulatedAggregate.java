@@ -27,26 +27,31 @@ public final class SimulatedAggregate implements Application {
     private static final int OPEN_MAX = 12;
     /** Retention makes old streams useless, so the clients move on to new ones. */
     private static final long GENERATION_NANOS = 8_000_000_000L;
+    private static final long KEY_NANOS = 400_000_000L;
     private static final long BURST_NANOS_MAX = 100_000_000L;
 
     /** What the client has of one stream. */
     static final class Kept {
 
         final String stream;
+        final boolean isInPlace;
         final AggregateMachine<List<String>, SimulatedCommand> machine;
         /** The first of these commands may read and decide. */
         final Queue<SimulatedCommand> turns = new ArrayDeque<>();
         int appendsUnderWay;
 
-        Kept(String stream) {
+        Kept(String stream, boolean isInPlace) {
             this.stream = stream;
-            this.machine = new AggregateMachine<>(stream);
+            this.isInPlace = isInPlace;
+            this.machine = new AggregateMachine<>(stream, isInPlace);
         }
     }
 
     final ClientHost host;
     final Writes writes;
     final SeededRandom random;
+    /** Whether calls have keys, and states may be folded in place. Such commands share no appends. */
+    final boolean hasRequests;
     /** The last acknowledged write under a key, by its stream. Later commands repeat it. */
     final Map<String, Write> keyed = new HashMap<>();
 
@@ -62,7 +67,8 @@ public final class SimulatedAggregate implements Application {
 
     /** @param counts takes how often each kind of thing has happened */
     public SimulatedAggregate(ClientHost host, EventQueue events, Reads reads, Writes writes, Map<String, Long> counts,
-            SeededRandom random) {
+            boolean hasRequests, SeededRandom random) {
+        this.hasRequests = hasRequests;
         this.host = host;
         this.events = events;
         this.reads = reads;
@@ -91,10 +97,19 @@ public final class SimulatedAggregate implements Application {
             streams.remove(stream);
         }
         if (!isResting && open.size() < OPEN_MAX) {
-            SimulatedCommand command = new SimulatedCommand(this, streams.computeIfAbsent(stream, Kept::new));
+            SimulatedCommand command = new SimulatedCommand(this,
+                    streams.computeIfAbsent(stream, _ -> new Kept(stream, hasRequests && random.chance(0.7))));
             open.add(command);
             command.goOn();
         }
+    }
+
+    /** All clients draw from the same few keys, so calls meet their twins as well as earlier calls. */
+    @Nullable
+    String drawKey(String stream) {
+        return hasRequests && random.chance(0.6)
+                ? stream + "/" + (events.nowNanos() / KEY_NANOS + random.between(0, 2))
+                : null;
     }
 
     void onEnded(SimulatedCommand command, String how) {

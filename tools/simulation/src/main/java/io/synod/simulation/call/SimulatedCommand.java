@@ -2,8 +2,10 @@ package io.synod.simulation.call;
 
 import io.synod.internal.aggregate.AggregateMachine;
 import io.synod.internal.aggregate.KeptState;
+import io.synod.internal.aggregate.WrittenKeys;
 import io.synod.internal.read.ReadResult;
 import io.synod.model.CommandCall;
+import io.synod.model.Place;
 import io.synod.model.Write;
 import io.synod.model.WriteCall;
 import io.synod.protocol.stream.AtomicAppend;
@@ -44,10 +46,12 @@ final class SimulatedCommand {
     private final AggregateMachine<List<String>, SimulatedCommand>.Command command;
     private final CommandCall call;
     private final Kind kind;
+    private final @Nullable String key;
     /** Nobody waits long in the library's queue, so the machine must not rely on it. */
     private final boolean skipsQueue;
     private boolean isWaiting;
-    /** The write of the last decision, and its record. */
+    /** The state of the last decision, its write, and the record of that. */
+    private List<String> seen = List.of();
     private @Nullable Write write;
     private @Nullable WriteCall attempt;
 
@@ -57,9 +61,11 @@ final class SimulatedCommand {
         this.host = aggregate.host;
         this.random = aggregate.random;
         this.machine = kept.machine;
-        this.call = host.history().command(aggregate.toString(), kept.stream);
-        this.command = machine.call(this, random.chance(0.1), host.nowNanos());
+        this.key = aggregate.drawKey(kept.stream);
+        this.call = host.history().command(aggregate.toString(), kept.stream, key);
+        this.command = machine.call(this, key, random.chance(0.1), host.nowNanos());
         this.kind = random.nextBoolean() ? Kind.PLAIN
+                : key != null ? Kind.DECLINING
                 : random.pick(Kind.DECLINING, Kind.DECLINING, Kind.DECLINING, Kind.KEYED, Kind.REPEATING,
                         Kind.REPEATING);
         this.skipsQueue = random.chance(0.15);
@@ -78,11 +84,15 @@ final class SimulatedCommand {
             case AggregateMachine.AskErasures<List<String>> ask ->
                     aggregate.askErasures(kept.stream, ask.kept(), this::onAsked);
             case AggregateMachine.Read<List<String>> read ->
-                    inTurn(() -> host.after(random.between(0, read.pauseNanosMax()), () -> read(read)));
-            case AggregateMachine.Decide<List<String>> on -> inTurn(() -> decide(on));
+                    inTurn(read, () -> host.after(random.between(0, read.pauseNanosMax()), () -> read(read)));
+            case AggregateMachine.Decide<List<String>> on -> inTurn(on, () -> decide(on));
             case AggregateMachine.Send<List<String>> send -> send(send);
             case AggregateMachine.Wait<List<String>> _ -> await();
             case AggregateMachine.End<List<String>> end -> end(end.outcome());
+            case AggregateMachine.Repeat<List<String>> repeat -> {
+                call.repeated(new Place(repeat.first().instance(), repeat.first().index()));
+                finish("told of a repeat");
+            }
         }
     }
 
@@ -93,11 +103,12 @@ final class SimulatedCommand {
         goOn();
     }
 
-    private void inTurn(Runnable task) {
+    private void inTurn(AggregateMachine.Step<List<String>> step, Runnable task) {
         if (!skipsQueue && !kept.turns.contains(this)) {
             kept.turns.add(this);
         }
         if (skipsQueue || equals(kept.turns.peek())) {
+            machine.borrow(step);
             task.run();
         }
     }
@@ -158,14 +169,25 @@ final class SimulatedCommand {
 
     private void onRead(AggregateMachine.Read<List<String>> read, Reads.Page page) {
         KeptState<List<String>> after = read.after();
-        List<String> added = page.entries().stream()
-                .filter(entry -> after == null || !entry.position().isBefore(after.next())).map(Reads.Entry::id)
-                .toList();
+        List<String> added = new ArrayList<>();
+        WrittenKeys keys = new WrittenKeys();
+        for (Reads.Entry entry : page.entries()) {
+            if (after == null || !entry.position().isBefore(after.next())) {
+                added.add(entry.id());
+                keys.note(entry.headers(), entry.position(), 0);
+            }
+        }
         aggregate.count(after == null ? "loaded" : !after.log().equals(page.log()) ? "met another log"
                 : page.mayPassErasure() ? "met an erasure" : "continued");
-        machine.onRead(read, fold(after == null ? List.of() : after.state(), added), new ReadResult(page.log(),
-                page.next(), page.delivered() + 1, true, page.hasOmittedErased(), page.mayPassErasure()),
-                host.nowNanos());
+        List<String> state = after != null ? after.state() : kept.isInPlace ? new ArrayList<>() : List.of();
+        if (kept.isInPlace) {
+            aggregate.count("folded in place");
+            state.addAll(added);
+        } else {
+            state = fold(state, added);
+        }
+        machine.onRead(read, state, keys, new ReadResult(page.log(), page.next(), page.delivered() + 1, true,
+                page.hasOmittedErased(), page.mayPassErasure()), host.nowNanos());
     }
 
     private static List<String> fold(List<String> state, List<String> ids) {
@@ -181,6 +203,12 @@ final class SimulatedCommand {
         write = made;
         attempt = made == null ? null : aggregate.writes.begin(aggregate.toString(), made);
         call.decided(on.state(), ids.isEmpty() ? null : ids.getFirst());
+        seen = List.copyOf(on.state());
+        if (kept.isInPlace && random.chance(0.05)) {
+            // An application may do anything with a state that it was given to keep.
+            command.takeState();
+            on.state().clear();
+        }
         soon(() -> {
             machine.onDecided(command, on, made == null ? null : encode(made), fold(on.state(), ids), host.nowNanos());
             wake();
@@ -196,13 +224,25 @@ final class SimulatedCommand {
             values.add(new Write.Value(aggregate.writes.newId(), random.chance(0.8) ? List.of(kept.stream)
                     : random.nextBoolean() ? List.of(kept.stream, "s1") : List.of("s1"), null));
         }
-        return new Write(values, List.of(), kind == Kind.KEYED ? "command-" + values.getFirst().id() : null, null);
+        if (key != null) {
+            values.add(new Write.Value(aggregate.writes.newId(), List.of(kept.stream), null));
+        }
+        return new Write(values, List.of(), kind == Kind.KEYED ? "command-" + values.getFirst().id() : key, null);
     }
 
-    private static AtomicAppend encode(Write made) {
-        return AtomicAppend.of(made.key() != null, made.values().stream()
-                .map(value -> new AtomicAppend.Value(new Labels(value.streams(), Map.of()), Payload.of(value.id(), 0)))
-                .toList(), List.of(), List.of());
+    private Write.Value firstEventOf(Write made) {
+        return made.values().stream().filter(value -> value.streams().contains(kept.stream)).findFirst().orElseThrow();
+    }
+
+    private AtomicAppend encode(Write made) {
+        List<AtomicAppend.Value> values = new ArrayList<>();
+        for (Write.Value value : made.values()) {
+            // The ids differ between calls, so they do the work of the nonce.
+            Map<String, String> headers = key == null || !value.equals(firstEventOf(made)) ? Map.of()
+                    : Map.of(WrittenKeys.HEADER, WrittenKeys.header(key, values.size(), 0));
+            values.add(new AtomicAppend.Value(new Labels(value.streams(), headers), Payload.of(value.id(), 0)));
+        }
+        return AtomicAppend.of(made.key() != null, values, List.of(), List.of());
     }
 
     private void send(AggregateMachine.Send<List<String>> send) {
@@ -232,6 +272,9 @@ final class SimulatedCommand {
             attempt = null;
             if (told instanceof ValueOutcome.Decided) {
                 call.confirmed();
+                if (key != null) {
+                    call.returned(seen, firstEventOf(Objects.requireNonNull(write)).id());
+                }
                 if (kind == Kind.KEYED) {
                     aggregate.keyed.put(kept.stream, Objects.requireNonNull(write));
                 }

@@ -113,7 +113,8 @@ public final class Workload implements ClusterListener {
             owned.install(client, random.fork("owners"));
         }
         if (options.mix() == Mix.AGGREGATES) {
-            client.add(new SimulatedAggregate(client, events, reads, writes, faults.commands, random.fork("commands")));
+            client.add(new SimulatedAggregate(client, events, reads, writes, faults.commands, options.seed() % 4 == 0,
+                    random.fork("commands")));
         }
         if (options.load().streams() > 0) {
             client.add(new StreamReader(client, reads, random.fork("reader")));

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * the application may run in another process. Values travel as their ids, and {@link Payload} gives their bytes. A call
  * throws {@link CallFailure} if the library reports an error. Thread-safe.
  */
-public interface Application extends LogCalls, StreamCalls, CommandCalls {
+public interface Application extends LogCalls, StreamCalls, CommandCalls, RequestCalls {
 
     /** A value that a consumer's handler has, and the epoch that the handler sees; 0 if the cluster has no owners. */
     record Input(String id, long epoch) {}

@@ -144,6 +144,11 @@ public final class LocalApplication implements Application, AutoCloseable {
         return aggregate.command(stream, decision, write);
     }
 
+    @Override
+    public Told request(String stream, Decision decision, Write write) throws CallFailure {
+        return aggregate.request(stream, decision, write);
+    }
+
     private LogStream<String> viewOf(Selection selection) {
         return log.stream(selection.streams().toArray(String[]::new));
     }

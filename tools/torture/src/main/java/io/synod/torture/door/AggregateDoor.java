@@ -5,6 +5,7 @@ import io.synod.model.Write;
 import io.synod.torture.application.CallFailure;
 import io.synod.torture.application.CommandCalls;
 import io.synod.torture.application.Outcome;
+import io.synod.torture.application.RequestCalls;
 import io.synod.torture.application.StreamCalls.Decision;
 import io.synod.torture.door.user.Beat;
 import io.synod.torture.door.user.Door;
@@ -54,7 +55,37 @@ final class AggregateDoor implements Door {
             command(host.application(), stream, decision,
                     User.draw(8) == 0 ? write.withKey(user.name + ":" + Writes.numberOf(write)) : write);
         }
+        if (User.draw(4) == 0) {
+            Write write = writes.value(List.of(stream));
+            Write keyed = write.withKey(user.name + ":" + Writes.numberOf(write));
+            try {
+                request(host.application(), stream, Decision.APPEND, keyed);
+            } catch (CallFailure e) {
+                user.failed(e.outcome().kind(), e.outcome().why());
+            }
+            request(host.application(), stream, both.get(User.draw(2)), keyed);
+        }
         return true;
+    }
+
+    /** Makes and records a command whose call has the write's key. Only reads tell the place of its value. */
+    void request(RequestCalls calls, String stream, Decision decision, Write write)
+            throws IOException, InterruptedException {
+        CommandCall call = user.context.history.command(user.name, stream, write.key());
+        if (decision == Decision.APPEND) {
+            user.context.history.write(user.name, write);
+        }
+        RequestCalls.Told told = calls.request(stream, decision, write);
+        List<String> result = told.result();
+        if (result == null) {
+            call.repeated(told.first());
+        } else if (decision == Decision.APPEND) {
+            call.returned(result, write.values().getFirst().id());
+        } else {
+            call.decided(result, null);
+            call.confirmed();
+        }
+        user.tally.add(Count.UPDATES, 1);
     }
 
     /** Makes and records one command. */

@@ -42,6 +42,10 @@ class RemoteApplicationTests {
             assertThat(ended.outcome()).extracting(Outcome::kind).isEqualTo(Outcome.Kind.ACKNOWLEDGED);
             assertThat(application.command("seat", StreamCalls.Decision.THROW, bid("d", start)))
                     .isEqualTo(new CommandCalls.Ended(List.of(List.of("a", "c")), null));
+            Write keyed = Write.of(Write.Value.of("e", "seat")).withKey("k");
+            assertThat(application.request("seat", StreamCalls.Decision.APPEND, keyed).result())
+                    .containsExactly("a", "c");
+            assertThat(application.request("seat", StreamCalls.Decision.THROW, keyed).first()).isNotNull();
 
             assertThat(application.update("u").count()).isOne();
             application.closeRegister();

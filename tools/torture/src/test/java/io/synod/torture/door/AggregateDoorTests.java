@@ -7,6 +7,7 @@ import io.synod.model.Promise;
 import io.synod.model.Write;
 import io.synod.torture.application.CommandCalls;
 import io.synod.torture.application.Outcome;
+import io.synod.torture.application.RequestCalls;
 import io.synod.torture.application.StreamCalls.Decision;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,18 @@ class AggregateDoorTests {
         door.command((_, _, _) -> new CommandCalls.Ended(states, outcome), "cart", decision,
                 Write.of(Write.Value.of("own", "cart")));
         return scene.broken();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRepeatThatGetsAResultIsSeen(Decision decision) throws Exception {
+        Write write = Write.of(Write.Value.of("own", "cart")).withKey("k");
+        scene.history.write("first", write).acknowledged(Scene.LOG, new Place(1, 0));
+        door.request((_, _, _) -> new RequestCalls.Told(null, new Place(1, 0)), "cart", decision, write);
+        assertThat(scene.broken()).isEmpty();
+
+        door.request((_, _, _) -> new RequestCalls.Told(List.of("own"), null), "cart", decision, write);
+        assertThat(scene.broken()).containsOnly(Promise.ANSWER);
     }
 
     @ParameterizedTest
