@@ -3,6 +3,7 @@ package bookings;
 import io.synod.DeniedException;
 import io.synod.Position;
 import io.synod.RefusedException;
+import io.synod.RepeatedCommandException;
 import io.synod.SynodException;
 import io.synod.spring.listener.SynodListeners;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
@@ -43,13 +45,15 @@ class BookingsController {
 
     @PutMapping("/shows/{show}/seats/{seats}")
     ResponseEntity<Void> book(@PathVariable String show, @PathVariable int[] seats, @RequestParam String guest,
-            @RequestParam int cents) {
-        return done(office.book(show, new TreeSet<>(Arrays.stream(seats).boxed().toList()), guest, cents));
+            @RequestParam int cents, @RequestHeader("Idempotency-Key") Optional<String> key) {
+        return done(office.book(show, new TreeSet<>(Arrays.stream(seats).boxed().toList()), guest, cents,
+                key.orElse(null)));
     }
 
     @DeleteMapping("/shows/{show}/seats/{seat}")
-    ResponseEntity<Void> cancel(@PathVariable String show, @PathVariable int seat, @RequestParam String guest) {
-        return done(office.cancel(show, seat, guest));
+    ResponseEntity<Void> cancel(@PathVariable String show, @PathVariable int seat, @RequestParam String guest,
+            @RequestHeader("Idempotency-Key") Optional<String> key) {
+        return done(office.cancel(show, seat, guest, key.orElse(null)));
     }
 
     private static ResponseEntity<Void> done(Optional<Position> written) {
@@ -86,9 +90,19 @@ class BookingsController {
         return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_REQUEST, wrong.getMessage());
     }
 
+    /** The first request was written, and an erasure has hidden its position. */
+    @ExceptionHandler
+    ResponseEntity<Void> repeated(RepeatedCommandException repeat) {
+        return done(repeat.position());
+    }
+
     /** 503: certainly not done. 504: nobody knows. Either way the call may be repeated. */
     @ExceptionHandler
     ProblemDetail unavailable(SynodException failure) {
+        if (failure instanceof RefusedException refused
+                && refused.reason() == RefusedException.Reason.KEY_OF_ANOTHER_VALUE) {
+            return ProblemDetail.forStatusAndDetail(HttpStatus.UNPROCESSABLE_CONTENT, failure.getMessage());
+        }
         HttpStatus status = failure instanceof RefusedException || failure instanceof DeniedException
                 ? HttpStatus.SERVICE_UNAVAILABLE
                 : HttpStatus.GATEWAY_TIMEOUT;

@@ -11,11 +11,12 @@ import io.synod.StreamEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Books seats. Each call decides on the streams of its seats, and appends its events on the condition that those
- * streams are unchanged. So any number of processes may sell the same seats. A call may be repeated after an unknown
- * outcome. Thread-safe.
+ * streams are unchanged. So any number of processes may sell the same seats. A call that repeats the key of a written
+ * call gets that call's position, whatever has become of the seats since. The key may be null. Thread-safe.
  */
 final class BoxOffice {
 
@@ -27,7 +28,8 @@ final class BoxOffice {
 
     BoxOffice(Log<Event> log) {
         this.log = log;
-        this.singleSeats = log.aggregate(Seat.free(false), Seat::after).ifErased(Seat.free(true));
+        this.singleSeats = log.aggregateFrom(() -> Seat.free(false), (seat, event) -> seat.after(event.value()))
+                .ifErasedFrom(() -> Seat.free(true));
     }
 
     /** @param hasErased the erasure of a guest also takes the guest's bookings out of the streams of their seats */
@@ -74,7 +76,7 @@ final class BoxOffice {
      * @return where the events were written; empty if there was nothing to write
      * @throws TakenException if another guest has one of them
      */
-    Optional<Position> book(String show, SortedSet<Integer> seats, String guest, long cents) {
+    Optional<Position> book(String show, SortedSet<Integer> seats, String guest, long cents, @Nullable String key) {
         if (seats.isEmpty() || seats.size() > SEATS_MAX || seats.first() < 1 || cents < 0) {
             throw new IllegalArgumentException(
                     "a booking has 1 to " + SEATS_MAX + " seats, which count from 1, and a price from 0");
@@ -82,11 +84,11 @@ final class BoxOffice {
         String ofGuest = Streams.guest(guest);
         String[] streams = seats.stream().map(seat -> Streams.seat(show, seat)).toArray(String[]::new);
         if (streams.length == 1) {
-            return singleSeats.update(streams[0], seat -> seat.bookingOf(guest).isPresent() ? Append.empty()
+            return singleSeats.update(streams[0], key, seat -> seat.bookingOf(guest).isPresent() ? Append.empty()
                     : Append.of(new Booked(show, seats.first(), guest, cents)).to(streams[0], ofGuest));
         }
         // An aggregate has one stream, so a decision on several reads them.
-        return log.streamNamed(streams).update(history -> {
+        return log.streamNamed(streams).update(key, history -> {
             Append<Event> append = Append.empty();
             for (int seat : seats) {
                 if (seatIn(history, Streams.seat(show, seat)).bookingOf(guest).isEmpty()) {
@@ -103,9 +105,9 @@ final class BoxOffice {
      * @return where the event was written; empty if there was nothing to write
      * @throws TakenException if another guest has it
      */
-    Optional<Position> cancel(String show, int seat, String guest) {
+    Optional<Position> cancel(String show, int seat, String guest, @Nullable String key) {
         String stream = Streams.seat(show, seat);
-        return singleSeats.update(stream, state -> state.bookingOf(guest)
+        return singleSeats.update(stream, key, state -> state.bookingOf(guest)
                 .map(booking -> Append.<Event>of(new Cancelled(show, seat, guest, booking.cents()))
                         .to(stream, Streams.guest(guest)))
                 .orElseGet(Append::empty));

@@ -28,13 +28,21 @@ class BookingsServerTests {
                 "--spring.main.banner-mode=off");
     }
 
+    private static MvcTestResult book(MockMvcTester http) {
+        return http.put().uri("/shows/tosca/seats/7,8?guest=ann&cents=4500").header("Idempotency-Key", "order-1")
+                .exchange();
+    }
+
     @Test
     void bookingsAndTakingsOutliveARestart() {
         try (ConfigurableApplicationContext context = start()) {
             MockMvcTester http = MockMvcTester.from((WebApplicationContext) context);
-            assertThat(http.put().uri("/shows/tosca/seats/7,8?guest=ann&cents=4500")).hasStatus(HttpStatus.NO_CONTENT);
+            MvcTestResult booked = book(http);
+            assertThat(booked).hasStatus(HttpStatus.NO_CONTENT);
             MvcTestResult cancelled = http.delete().uri("/shows/tosca/seats/7?guest=ann").exchange();
             assertThat(cancelled).hasStatus(HttpStatus.NO_CONTENT);
+            assertThat(book(http).getResponse().getHeader("Written-At")).isNotNull()
+                    .isEqualTo(booked.getResponse().getHeader("Written-At"));
             assertThat(http.get().uri("/shows/tosca/takings?after=" + cancelled.getResponse().getHeader("Written-At")))
                     .bodyJson().extractingPath("$.cancelled").isEqualTo(1);
             assertThat(http.get().uri("/shows/tosca/takings?after=soon")).hasStatus(HttpStatus.BAD_REQUEST);

@@ -45,16 +45,16 @@ class BookingsTests {
     @Test
     void aBookingGetsAllItsSeatsOrNoneAndMayBeRepeated(Synod synod) {
         BoxOffice office = new BoxOffice(events(synod));
-        office.book("tosca", seats(2), "ann", 50);
-        office.book("tosca", seats(2), "ann", 50);
+        office.book("tosca", seats(2), "ann", 50, null);
+        office.book("tosca", seats(2), "ann", 50, null);
 
-        assertThatThrownBy(() -> office.book("tosca", seats(1, 2), "bob", 60)).isInstanceOf(TakenException.class);
-        assertThatThrownBy(() -> office.cancel("tosca", 2, "bob")).isInstanceOf(TakenException.class);
+        assertThatThrownBy(() -> office.book("tosca", seats(1, 2), "bob", 60, null)).isInstanceOf(TakenException.class);
+        assertThatThrownBy(() -> office.cancel("tosca", 2, "bob", null)).isInstanceOf(TakenException.class);
         assertThat(office.eventsOf("bob")).isEmpty();
 
-        office.cancel("tosca", 2, "ann");
-        office.cancel("tosca", 2, "ann");
-        office.book("tosca", seats(1, 2), "bob", 60);
+        office.cancel("tosca", 2, "ann", null);
+        office.cancel("tosca", 2, "ann", null);
+        office.book("tosca", seats(1, 2), "bob", 60, null);
 
         assertThat(office.eventsOf("ann")).containsExactly(new Booked("tosca", 2, "ann", 50),
                 new Cancelled("tosca", 2, "ann", 50));
@@ -83,7 +83,7 @@ class BookingsTests {
         int seat = 1;
         while (seat <= SEATS) {
             try {
-                office.book("tosca", seats(seat), guest, 50);
+                office.book("tosca", seats(seat), guest, 50, null);
                 seat++;
             } catch (TakenException e) {
                 seat++;
