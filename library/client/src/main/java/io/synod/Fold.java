@@ -82,7 +82,7 @@ record Fold<S, T>(Supplier<? extends S> initial, @Nullable Supplier<? extends S>
         ReadResult read(LogPages pages) throws InterruptedException {
             ReadResult result = soFar != null && end != null ? pages.resume(soFar, end, this)
                     : after == null ? pages.readWhole(this)
-                    : pages.readAfter(after.log(), after.readFrom(), false, null, this);
+                            : pages.readAfter(after.log(), after.readFrom(), false, null, this);
             if (after != null || beganErased || fold.ifErased == null || !result.hasOmittedErased()) {
                 return result;
             }

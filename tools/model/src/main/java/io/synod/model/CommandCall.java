@@ -19,8 +19,10 @@ public final class CommandCall {
     final long began;
     final List<Decision> decisions = new ArrayList<>(1);
     long confirmed = Clock.NEVER;
-    @Nullable Decision result;
-    @Nullable Repeat repeat;
+    @Nullable
+    Decision result;
+    @Nullable
+    Repeat repeat;
 
     private final Clock clock;
     private final String caller;

@@ -66,8 +66,8 @@ final class SimulatedCommand {
         this.command = machine.call(this, key, random.chance(0.1), host.nowNanos());
         this.kind = random.nextBoolean() ? Kind.PLAIN
                 : key != null ? Kind.DECLINING
-                : random.pick(Kind.DECLINING, Kind.DECLINING, Kind.DECLINING, Kind.KEYED, Kind.REPEATING,
-                        Kind.REPEATING);
+                        : random.pick(Kind.DECLINING, Kind.DECLINING, Kind.DECLINING, Kind.KEYED, Kind.REPEATING,
+                                Kind.REPEATING);
         this.skipsQueue = random.chance(0.15);
     }
 
