@@ -138,6 +138,12 @@ def test_a_key_in_the_decision_gives_no_seat_that_was_not_written(log: Log[Any],
         book("bob")
 
 
+def test_a_key_in_the_decision_keeps_a_result_that_no_erasure_changes(log: Log[Any], sums: Sums) -> None:
+    log.append(1, streams="s")
+    log.erase("s")
+    assert [sums.decide("s", lambda _: ("paid", Append(1, key="k"))) for _ in range(2)] == ["paid", "paid"]
+
+
 def test_a_key_in_the_decision_gets_the_result_of_a_twin_that_came_later(log: Log[Any], sums: Sums) -> None:
     def overtaken(sold: int) -> tuple[int, Append[int]]:
         for guest in ("bob", "ann"):

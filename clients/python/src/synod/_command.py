@@ -10,6 +10,7 @@ from time import monotonic
 from typing import Generic, TypeAlias, TypeVar
 
 from ._append import Append, Encoded, check_whole_streams, encode, in_streams
+from ._cluster import logger
 from ._command_key import CommandKey, repeated
 from ._erasure_watch import tick
 from ._errors import ConflictError, InvalidRequestError, LogGoneError, OtherLogError, UnknownOutcomeError
@@ -84,23 +85,30 @@ class Command(Generic[S, T]):
             if self._is_repeat:
                 raise repeated(self._key.text, position)
         elif position and self._written and (key := self._written.last.append.key):
-            await self._find_first_result(decide, self._written, position, key)
+            last = results[0]
+            if await self._find_first_result(decide, self._written, position, key):
+                if results[0] != last:
+                    raise repeated(key, position)
+                logger.warning("A repeat's first result may have rested on erased events; give the key to the call")
         return results[0]
 
     async def _find_first_result(
         self, decide: Callable[[S], Awaitable[Append[T] | None]], batch: Batch[S], at: Position, key: str
-    ) -> None:
-        """Decides again on the state before an append with its own key, if an earlier call may have written it."""
+    ) -> bool:
+        """Decides again on the state before an append with its own key, if an earlier call may have written it.
+
+        Returns whether an erasure has put that state in doubt.
+        """
         try:
             if await self._bridge.run(self._is_next(batch.since, at)):
-                return
+                return False
             before = await self._load.run(self._pages, None, at)
         except Exception as error:
             raise UnknownOutcomeError(f"the append is at {at}, but its result is not known: {error}") from error
         try:
-            append = None if before.has_erased else checked(await decide(before.state))
+            append = checked(await decide(before.state))
             if append and append.key == key and self._encode(append).values == batch.last.append.values:
-                return
+                return before.has_erased
         except Exception as error:
             raise repeated(key, at) from error
         raise repeated(key, at)

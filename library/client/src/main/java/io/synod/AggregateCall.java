@@ -86,7 +86,8 @@ final class AggregateCall<S, T> {
     /**
      * Returns the decision that was written under a key of its own. The log acknowledges a repeat as it does a first
      * append, so the last decision counts only if its state ends at that position. Otherwise the function gets the
-     * state that the first call had, and must decide the same events.
+     * state that the first call had, and must decide the same events. After an erasure that state is in doubt, so the
+     * result must be the same too.
      */
     private <R> Decision<R, T> writtenAt(Position at, Decision<R, T> last, Function<? super S, Decision<R, T>> decide) {
         Fold.Run<S, T> before;
@@ -105,9 +106,13 @@ final class AggregateCall<S, T> {
         }
         var repeated = new RepeatedCommandException(Objects.requireNonNull(decided.key), at);
         try {
-            Decision<R, T> first = hasErased ? null : decide.apply(aggregate.fold.handOut(before.state()));
-            if (first != null && Objects.equals(first.append().key, decided.key)
-                    && bytesOf(first.append()).equals(bytesOf(decided))) {
+            Decision<R, T> first = decide.apply(aggregate.fold.handOut(before.state()));
+            if (Objects.equals(first.append().key, decided.key) && bytesOf(first.append()).equals(bytesOf(decided))
+                    && (!hasErased || Objects.equals(first.result(), last.result()))) {
+                if (hasErased) {
+                    System.getLogger(Aggregate.class.getName()).log(System.Logger.Level.WARNING, "The first result of"
+                            + " a repeated command may have rested on erased events; give the key to the call");
+                }
                 return first;
             }
         } catch (Exception | AssertionError e) {
