@@ -87,7 +87,7 @@ class AggregateFoldTests {
 
     private record Cart(List<String> lines, Map<String, Integer> counts) {}
 
-    private record Kind<S>(String name, boolean isCopied, Supplier<S> initial, BiFunction<S, String, S> evolve,
+    record Kind<S>(String name, boolean isCopied, Supplier<S> initial, BiFunction<S, String, S> evolve,
             Function<S, Object> shown) {
 
         static <S> Kind<S> changing(String name, boolean isCopied, Supplier<S> initial, BiConsumer<S, String> change) {

@@ -139,7 +139,10 @@ class RepeatedCommandTests {
 
         assertRepeats(first, () -> counts().decide(stream, sold -> seat(sold, sold == 2 ? "bob" : "eve")));
         var _ = log.erase(stream);
+        assertThat(book("cy")).isOne();
         assertRepeats(first, () -> book("bob"));
+        String fixed = counts().decide(stream, sold -> Decision.of("booked", seat(sold, "bob").append()));
+        assertThat(fixed).isEqualTo("booked");
     }
 
     @Test
