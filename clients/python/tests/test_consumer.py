@@ -34,14 +34,19 @@ def test_a_run_that_begins_in_an_outage_outlasts_it(
     with ThreadPoolExecutor() as pool, synod.connect(f"synod://{hosts[0].name}", timeout=0.5) as hasty:
         hosts[0].hang()
         consumer, closed = hasty.consumer("c"), hasty.consumer("closed")
-        run = pool.submit(consumer.for_each, lambda _: consumer.close())
+        handled: set[synod.Position] = set()
+        run = pool.submit(consumer.for_each, lambda entry: handled.add(entry.position))
         closed_run = pool.submit(closed.for_each, print)
         eventually(lambda: "'c' cannot read" in caplog.text or run.done())
         closed.close()
         closed_run.result(5)
         hosts[0].heal()
+        # The host may grant a claim that has timed out after its repeat. The run then claims and handles once more.
+        eventually(lambda: log.consumer("c").position() or run.done())
+        consumer.close()
         run.result(5)
-    assert log.consumer("c").position() == position.next
+    assert handled == {position}
+    assert (log.consumer("c").position() or position) > position
 
 
 def test_moves_do_not_feed_themselves(log: synod.Log[int], stored: MockLog) -> None:
