@@ -18,7 +18,6 @@
       </excludes>
       <directoryMode>0755</directoryMode>
     </fileSet>
-    <!-- The script prints its help from commands.md. -->
     <fileSet>
       <directory>${project.basedir}/../..</directory>
       <outputDirectory></outputDirectory>

@@ -19,27 +19,13 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
- * {@code docs/reference/commands.md}, from which the script answers {@code --help}, has the help of every command as it
- * is. With {@code -Dsynod.commands.rewrite=true} it is written again.
+ * The script answers {@code --help} from {@code help.txt}, so that help needs no build. With
+ * {@code -Dsynod.commands.rewrite=true} that file is written again.
  */
 class CommandReferenceTests {
 
-    private static final Path PAGE = Path.of("../..", "docs", "reference/commands.md");
-    private static final String FIRST = "## synod\n";
-    private static final String EXIT_STATUSES = "\n\nExit status:\n";
+    private static final Path HELP = Path.of("../../deploy/distribution/src/main/layout/help.txt");
     private static final Duration SOON = Duration.ofSeconds(30);
-
-    @Test
-    void thePageHasTheHelpOfEveryCommand() throws IOException {
-        String page = Files.readString(PAGE);
-        String expected = page.substring(0, page.indexOf(FIRST)) + sections();
-        if (Boolean.getBoolean("synod.commands.rewrite")) {
-            Files.writeString(PAGE, expected);
-            return;
-        }
-        assertThat(page).as("the help of a command has changed; CONTRIBUTING.md says how to write the page again")
-                .isEqualTo(expected);
-    }
 
     @Test
     void theHelpListsEveryCommandUnderOneTask() {
@@ -53,24 +39,18 @@ class CommandReferenceTests {
     }
 
     @Test
-    void theScriptPrintsTheHelpOfEveryCommand() {
-        helpOfAll().forEach((command, help) -> {
-            Commands.Ended ended = Commands.run(SOON, List.of("./synod", "help", command));
-            assertThat(ended.output()).as(command).isEqualTo(help + "\n");
-        });
-    }
-
-    /** The exit statuses that most commands share are in the first section alone. */
-    private static String sections() {
-        List<String> sections = new ArrayList<>();
-        String shared = "";
-        for (Map.Entry<String, String> command : helpOfAll().entrySet()) {
-            String help = command.getValue();
-            String text = shared.isEmpty() ? help : help.replace(shared, "");
-            shared = shared.isEmpty() ? help.substring(help.indexOf(EXIT_STATUSES)) : shared;
-            sections.add("## " + ("synod " + command.getKey()).strip() + "\n```text\n" + text + "\n```\n");
+    void theScriptPrintsTheHelpOfEveryCommand() throws IOException {
+        Map<String, String> helps = helpOfAll();
+        if (Boolean.getBoolean("synod.commands.rewrite")) {
+            List<String> sections = new ArrayList<>();
+            helps.forEach((command, help) -> sections.add(("## synod " + command).strip() + "\n" + help + "\n"));
+            Files.writeString(HELP, String.join("\n", sections));
         }
-        return String.join("\n", sections);
+        helps.forEach((command, help) -> {
+            Commands.Ended ended = Commands.run(SOON, List.of("./synod", "help", command));
+            assertThat(ended.output()).as("help %s; CONTRIBUTING.md says how to write help.txt again", command)
+                    .isEqualTo(help + "\n");
+        });
     }
 
     /** What each command prints as its help, by its name; first, by an empty name, that of all. */

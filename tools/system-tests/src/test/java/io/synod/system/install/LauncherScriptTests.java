@@ -58,8 +58,9 @@ class LauncherScriptTests {
     void makeCheckout() throws IOException {
         Path root = Files.createDirectories(temporary.resolve("my synod"));
         Files.copy(Path.of("../..", "synod"), root.resolve("synod"));
-        Files.createDirectories(root.resolve("docs/reference"));
-        Files.copy(Path.of("../..", "docs", "reference/commands.md"), root.resolve("docs/reference/commands.md"));
+        String help = "deploy/distribution/src/main/layout/help.txt";
+        Files.createDirectories(root.resolve(help).getParent());
+        Files.copy(Path.of("../..", help), root.resolve(help));
         write(root.resolve("pom.xml"), "", false);
         for (String module : List.of("common", "server/node", "learner-service")) {
             Files.createDirectories(root.resolve(module).resolve("src/main"));
