@@ -25,7 +25,7 @@ class PagesTests {
     private static final Pattern HEADING = Pattern.compile("^#+ (.+)$");
     private static final Pattern CODE_FENCE = Pattern.compile("^\\s*```.*$");
     private static final Pattern RULE = Pattern.compile("(?m)^- \\*\\*([A-Z]\\d+)\\*\\* ");
-    private static final Pattern RULE_IN_INDEX = Pattern.compile("(?m)^\\| (\\[[A-Z]\\d+]\\(\\S+\\)) \\|");
+    private static final Pattern INDEX_ROW = Pattern.compile("(?m)^\\| \\[.+]\\(protocol/(\\S+)\\) \\|.+\\| (.+) \\|$");
     private static final int BEGIN_IN_MAX = 2;
 
     @Test
@@ -45,15 +45,15 @@ class PagesTests {
 
     @Test
     void theIndexOfRulesLeadsToThePageOfEachRule() throws IOException {
-        List<String> links = new ArrayList<>();
+        List<String> rules = new ArrayList<>();
         for (Path page : pagesIn("docs/protocol")) {
-            RULE.matcher(Files.readString(page)).results().forEach(
-                    rule -> links.add("[" + rule.group(1) + "](protocol/" + page.getFileName() + "#rules)"));
+            RULE.matcher(Files.readString(page)).results()
+                    .forEach(rule -> rules.add(rule.group(1) + " " + page.getFileName()));
         }
-        List<String> index = RULE_IN_INDEX.matcher(Files.readString(ROOT.resolve("docs/protocol.md"))).results()
-                .map(row -> row.group(1)).toList();
-        assertThat(index).hasSizeGreaterThan(50).containsExactlyInAnyOrderElementsOf(links);
-        assertThat(index).map(link -> link.substring(0, link.indexOf(']'))).doesNotHaveDuplicates();
+        List<String> index = INDEX_ROW.matcher(Files.readString(ROOT.resolve("docs/protocol.md"))).results()
+                .flatMap(row -> Stream.of(row.group(2).split(", ")).map(rule -> rule + " " + row.group(1))).toList();
+        assertThat(index).hasSizeGreaterThan(50).containsExactlyInAnyOrderElementsOf(rules);
+        assertThat(index).map(rule -> rule.substring(0, rule.indexOf(' '))).doesNotHaveDuplicates();
     }
 
     @Test
