@@ -27,7 +27,6 @@
         <include>docs/reference</include>
         <include>docs/start</include>
         <include>docs/reference/commands.md</include>
-        <include>docs/reference/distribution.md</include>
         <include>docs/start/installation.md</include>
       </includes>
       <fileMode>0644</fileMode>
