@@ -15,7 +15,6 @@
   <description>Other replicated logs under the load that Synod is measured by</description>
 
   <properties>
-    <aeron.version>1.49.3</aeron.version>
     <grpc.version>1.76.0</grpc.version>
     <guava.version>33.4.8-jre</guava.version>
     <jetcd.version>0.8.6</jetcd.version>
@@ -46,11 +45,6 @@
   </dependencyManagement>
 
   <dependencies>
-    <dependency>
-      <groupId>io.aeron</groupId>
-      <artifactId>aeron-all</artifactId>
-      <version>${aeron.version}</version>
-    </dependency>
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>

@@ -5,21 +5,17 @@ import io.synod.benchmarks.comparison.OptionsBenchmark;
 import io.synod.benchmarks.comparison.PeersBenchmark;
 import io.synod.benchmarks.comparison.RoundTripsBenchmark;
 import io.synod.benchmarks.comparison.SicknessBenchmark;
-import io.synod.benchmarks.cost.FloodCostBenchmark;
 import io.synod.benchmarks.cost.IdleBenchmark;
 import io.synod.benchmarks.cost.KeyCostBenchmark;
 import io.synod.benchmarks.cost.ProfileBenchmark;
-import io.synod.benchmarks.cost.SealCostBenchmark;
 import io.synod.benchmarks.events.EventsBenchmark;
 import io.synod.benchmarks.events.ProjectionBenchmark;
 import io.synod.benchmarks.harness.Point;
 import io.synod.benchmarks.harness.Span;
-import io.synod.benchmarks.stalls.StallsBenchmark;
 import io.synod.benchmarks.storage.ErasureBenchmark;
 import io.synod.benchmarks.storage.HealingBenchmark;
 import io.synod.benchmarks.storage.ScaleBenchmark;
 import io.synod.benchmarks.storage.ScrubCostBenchmark;
-import io.synod.benchmarks.storage.SnapshotsBenchmark;
 import io.synod.benchmarks.storage.StoreReadsBenchmark;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
@@ -44,11 +40,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
         subcommands = {
                 CompareBenchmark.class, AlternateBenchmark.class, PeersBenchmark.class, NetworksBenchmark.class,
                 LatencyBenchmark.class, OptionsBenchmark.class, EventsBenchmark.class, ProjectionBenchmark.class,
-                TransportsBenchmark.class, SnapshotsBenchmark.class, ErasureBenchmark.class, ScrubCostBenchmark.class,
-                HealingBenchmark.class, LimitsBenchmark.class, ProfileBenchmark.class, SealCostBenchmark.class,
-                FloodCostBenchmark.class, FiguresBenchmark.class, KeyCostBenchmark.class, StoreReadsBenchmark.class,
-                ScaleBenchmark.class, StallsBenchmark.class, IdleBenchmark.class, SicknessBenchmark.class,
-                RoundTripsBenchmark.class
+                ErasureBenchmark.class, ScrubCostBenchmark.class, HealingBenchmark.class, LimitsBenchmark.class,
+                ProfileBenchmark.class, FiguresBenchmark.class, KeyCostBenchmark.class, StoreReadsBenchmark.class,
+                ScaleBenchmark.class, IdleBenchmark.class, SicknessBenchmark.class, RoundTripsBenchmark.class
         })
 public final class BenchmarkCommand {
 

@@ -17,10 +17,8 @@ class BenchmarkCommandTests {
             compare /no/checkout                      | /no/checkout is no checkout of Synod
             compare . --duration 1500ms               | must be whole seconds
             compare . --points 100                    | no such point: 100
-            peers --workload put-get --points 2000x64 | at most 1000 callers
-            peers --against etcd                      | etcd has no client for the workload append
-            peers --workload put-get --against kafka  | Kafka has no client for the workload put-get
-            latency --against aeron                   | Aeron Cluster has no client for a fixed rate
+            peers --against etcd                      | etcd has no client that appends
+            latency --against etcd                    | etcd has no client for a fixed rate
             latency --shares 50,0                     | --shares
             latency --warmup 0s                       | --warmup must be 2s or more
             options --rate 5                          | --with
@@ -32,7 +30,6 @@ class BenchmarkCommandTests {
             projection --events 0                     | --events
             networks --on moon                        | moon
             sickness kafka                            | no such system: kafka
-            transports 0                              | TURNS
             limits 1 --memory                         | write 'memory' after TURNS
             erasure --millions 0                      | --millions
             sickness synod killed 4                   | '4'
@@ -47,7 +44,7 @@ class BenchmarkCommandTests {
     @Test
     void theValueOfAnOptionOfSynodUpIsNotTakenForAParameter() {
         ParseResult parsed =
-                BenchmarkCommand.commandLine().parseArgs("seal-cost", "100", "--acceptors", "5").subcommand();
+                BenchmarkCommand.commandLine().parseArgs("limits", "100", "--acceptors", "5").subcommand();
         assertThat(parsed.matchedPositionals()).hasSize(1);
         assertThat(parsed.unmatched()).containsExactly("--acceptors", "5");
     }

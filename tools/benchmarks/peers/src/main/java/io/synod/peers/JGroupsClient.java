@@ -36,7 +36,7 @@ public final class JGroupsClient {
         });
     }
 
-    static Socket connect(int port) throws IOException, InterruptedException {
+    private static Socket connect(int port) throws IOException, InterruptedException {
         for (int i = 0; i < CONNECT_TRIES; i++) {
             Socket server = new Socket(InetAddress.getLoopbackAddress(), port + JGroupsNode.FRONT_ABOVE + i % 3);
             server.setTcpNoDelay(true);
@@ -108,7 +108,7 @@ public final class JGroupsClient {
         return count;
     }
 
-    /** All but the time stays zero, and so is no operation on the {@link JGroupsMap}. */
+    /** All but the time stays zero. */
     private static void putValue(ByteBuffer values, LoadGenerator load, long begunNanos) {
         int begin = values.position();
         values.putLong(begunNanos).position(begin + load.valueBytes());

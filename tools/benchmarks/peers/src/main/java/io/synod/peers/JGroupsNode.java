@@ -3,7 +3,9 @@ package io.synod.peers;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
+import java.io.DataInput;
 import java.io.DataInputStream;
+import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,17 +14,16 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jgroups.JChannel;
 import org.jgroups.raft.RaftHandle;
+import org.jgroups.raft.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One of three servers of JGroups-raft. The front end is ours, since that of JGroups-raft has one value under way a
  * connection. It tells whether this server leads, takes the size of the values and then the values, and answers each
- * that was committed with its first eight bytes, and with what the {@link JGroupsMap} answers if the value is an
- * operation on it. A get makes no entry in the log, and the leader may answer it without asking another server.
+ * that was committed with its first eight bytes.
  *
  * <pre>
  *   JGroupsNode ID PORT memory|durable DIRECTORY
@@ -35,6 +36,21 @@ public final class JGroupsNode {
 
     private static final byte[] END = {};
 
+    /** Only the log is measured, so its entries change nothing. */
+    private static final class NoState implements StateMachine {
+
+        @Override
+        public byte @Nullable [] apply(byte[] data, int offset, int length, boolean serialize) {
+            return null;
+        }
+
+        @Override
+        public void readContentFrom(DataInput in) {}
+
+        @Override
+        public void writeContentTo(DataOutput out) {}
+    }
+
     private JGroupsNode() {}
 
     public static void main(String[] arguments) throws Exception {
@@ -42,7 +58,7 @@ public final class JGroupsNode {
         int port = Integer.parseInt(arguments[1]);
         try (JChannel channel = channel(arguments);
                 ServerSocket front = new ServerSocket(port + FRONT_ABOVE + id, 0, InetAddress.getLoopbackAddress())) {
-            RaftHandle raft = new RaftHandle(channel, new JGroupsMap());
+            RaftHandle raft = new RaftHandle(channel, new NoState());
             channel.connect("peers");
             System.out.println("ready");
             while (true) {
@@ -102,29 +118,17 @@ public final class JGroupsNode {
             while (true) {
                 byte[] value = new byte[valueBytes];
                 in.readFully(value);
-                CompletableFuture<byte[]> asked = JGroupsMap.isGet(value)
-                        ? raft.getAsync(value, 0, valueBytes)
-                        : raft.setAsync(value, 0, valueBytes);
-                var _ = asked.whenComplete((result, failure) -> {
+                var _ = raft.setAsync(value, 0, valueBytes).whenComplete((_, failure) -> {
                     if (failure != null) {
                         failure.printStackTrace();
                     }
-                    answers.add(failure == null ? answerTo(value, result) : END);
+                    answers.add(failure == null ? Arrays.copyOf(value, Long.BYTES) : END);
                 });
             }
         } catch (IOException e) {
             // The client ends its load by closing the connection.
             answers.add(END);
         }
-    }
-
-    private static byte[] answerTo(byte[] value, byte @Nullable [] result) {
-        int resultBytes = result == null ? 0 : result.length;
-        byte[] answer = Arrays.copyOf(value, Long.BYTES + resultBytes);
-        if (result != null) {
-            System.arraycopy(result, 0, answer, Long.BYTES, resultBytes);
-        }
-        return answer;
     }
 
     private static void answer(Socket client, DataOutputStream out, BlockingQueue<byte[]> answers) {

@@ -79,10 +79,7 @@ public final class LatencyBenchmark extends ClusterBenchmark {
         Ranges.within("--port-offset", portOffset(), 0, 50_000);
         PeersBenchmark.require(warmup.millis() >= 2_000, "--warmup must be 2s or more, not " + warmup);
         shares = shares.stream().map(share -> Ranges.within("--shares", share, 1, 200)).sorted().distinct().toList();
-        for (PeerSystem peer : peers) {
-            PeersBenchmark.require(peer != PeerSystem.AERON && peer != PeerSystem.ETCD,
-                    peer.title() + " has no client for a fixed rate");
-        }
+        PeersBenchmark.require(!peers.contains(PeerSystem.ETCD), "etcd has no client for a fixed rate");
     }
 
     @Override
@@ -141,8 +138,8 @@ public final class LatencyBenchmark extends ClusterBenchmark {
         }
         PeerSystem peer = peers.get(system - 1);
         int port = PeerSystem.FIRST_PORT + portOffset();
-        peer.start(testbed, port, Storage.DURABLE, testbed.directory(), testbed.directory());
-        return peer.startClient(testbed, port, Storage.DURABLE, testbed.directory());
+        peer.start(testbed, port, Storage.DURABLE, testbed.directory());
+        return peer.startClient(testbed, port, Storage.DURABLE);
     }
 
     /** A fixed rate makes smaller batches than a closed loop and runs other code, so both are warmed up. */

@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 /** Another replicated log, which runs as three servers on this machine. The module {@code peers} has its programs. */
 enum PeerSystem {
     JGROUPS("JGroups-raft", "JGroups"),
-    AERON("Aeron Cluster", "Aeron"),
     ETCD("etcd", "Etcd"),
     KAFKA("Kafka", "Kafka"),
     NATS("NATS JetStream", "Nats");
@@ -31,8 +30,7 @@ enum PeerSystem {
 
     /** The JVM of the programs in the module {@code peers}. */
     static final Jvm JVM = new Jvm(
-            List.of("-Xmx1g", "-Djava.net.preferIPv4Stack=true", "--enable-native-access=ALL-UNNAMED",
-                    "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"),
+            List.of("-Xmx1g", "-Djava.net.preferIPv4Stack=true", "--enable-native-access=ALL-UNNAMED"),
             Jvm.CHECKOUT.resolve("tools/benchmarks/peers/target/classes") + File.pathSeparator
                     + Jvm.CHECKOUT.resolve("tools/benchmarks/peers/target/lib/*"));
 
@@ -60,14 +58,14 @@ enum PeerSystem {
     }
 
     /** Returns the name of one of this peer's programs, given its end, such as {@code Client}. */
-    String program(String suffix) {
+    private String program(String suffix) {
         return PACKAGE + classPrefix + suffix;
     }
 
     /** Returns those of the peers whose servers this machine has, and says which ones are left out. */
     static List<PeerSystem> installed(List<PeerSystem> peers) {
         return peers.stream().distinct().filter(peer -> switch (peer) {
-            case JGROUPS, AERON, KAFKA -> true;
+            case JGROUPS, KAFKA -> true;
             case ETCD -> peer.finds("etcd", "etcd-server");
             case NATS -> peer.finds(NatsServers.PROGRAM, "nats-server");
         }).toList();
@@ -89,27 +87,23 @@ enum PeerSystem {
     }
 
     /** Starts the client that appends values to the servers of {@link #start}. */
-    LoadSeries startClient(Testbed testbed, int port, Storage storage, Path memory) throws IOException {
-        return new LoadSeries(testbed, CLIENT.with("-Daeron.dir=" + memory.resolve("driver-client")),
-                program("Client"), port, storage);
+    LoadSeries startClient(Testbed testbed, int port, Storage storage) throws IOException {
+        return new LoadSeries(testbed, CLIENT, program("Client"), port, storage);
     }
 
     /**
      * Starts the servers and waits until they are ready. They run until the testbed ends its processes.
      *
      * @param directory where the servers write their logs of values
-     * @param memory a directory in memory, for Aeron's drivers
      */
-    void start(Testbed testbed, int port, Storage storage, Path directory, Path memory)
-            throws IOException, InterruptedException {
+    void start(Testbed testbed, int port, Storage storage, Path directory) throws IOException, InterruptedException {
         List<Child> servers = new ArrayList<>();
         for (int id = 0; id < SERVERS; id++) {
             Path own = Files.createDirectories(directory.resolve(String.valueOf(id)));
             List<Object> arguments = List.of(id, port, storage, own);
             servers.add(switch (this) {
-                case JGROUPS, AERON -> {
-                    Child server = testbed.start(SERVER.with("-Daeron.dir=" + memory.resolve("driver-" + id)),
-                            program("Node"), arguments);
+                case JGROUPS -> {
+                    Child server = testbed.start(SERVER, program("Node"), arguments);
                     // Servers of JGroups that start together form separate groups at first.
                     server.awaitText(readyText());
                     yield server;
@@ -129,7 +123,7 @@ enum PeerSystem {
 
     private String readyText() {
         return switch (this) {
-            case JGROUPS, AERON, KAFKA -> "ready\n";
+            case JGROUPS, KAFKA -> "ready\n";
             case ETCD -> "ready to serve";
             case NATS -> "Server is ready";
         };

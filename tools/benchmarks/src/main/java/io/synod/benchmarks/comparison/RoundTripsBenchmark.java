@@ -30,7 +30,7 @@ public final class RoundTripsBenchmark extends ClusterBenchmark {
         int port = PeerSystem.FIRST_PORT + portOffset();
         try (PostgresServers postgres = new PostgresServers(testbed, programs, port + 10)) {
             System.err.println(postgres.start());
-            PeerSystem.ETCD.start(testbed, port, Storage.DURABLE, testbed.directory(), testbed.directory());
+            PeerSystem.ETCD.start(testbed, port, Storage.DURABLE, testbed.directory());
             BenchCluster cluster = up(testbed, Jvm.CHECKOUT, 0, List.of("--replicas", "3"), Map.of());
             System.out.print(testbed.start(PeerSystem.JVM, PeerSystem.PACKAGE + "RoundTripsClient",
                     List.of(cluster.http("replica-0"), cluster.http("replica-1"), cluster.http("replica-2"), port,

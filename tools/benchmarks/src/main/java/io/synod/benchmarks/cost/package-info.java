@@ -1,4 +1,4 @@
-/** The benchmarks that measure what a feature or a disturbance costs, and where the processor time goes. */
+/** The benchmarks that measure what a feature or an idle cluster costs, and where the processor time goes. */
 @NullMarked
 package io.synod.benchmarks.cost;
 

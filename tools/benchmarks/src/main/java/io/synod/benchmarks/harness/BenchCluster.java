@@ -24,19 +24,17 @@ public final class BenchCluster {
 
     private final Testbed testbed;
     private final Path checkout;
-    private final Path directory;
     private final Path data;
     private final int portOffset;
     private final List<String> upOptions;
     private final Map<String, String> environment;
     private String startLine = "";
 
-    BenchCluster(Testbed testbed, Path checkout, Path directory, int portOffset, List<String> upOptions,
+    BenchCluster(Testbed testbed, Path checkout, Path data, int portOffset, List<String> upOptions,
             Map<String, String> environment) {
         this.testbed = testbed;
         this.checkout = checkout;
-        this.directory = directory;
-        this.data = directory.resolve("data");
+        this.data = data;
         this.portOffset = portOffset;
         this.upOptions = upOptions;
         this.environment = new HashMap<>(environment);
@@ -96,12 +94,7 @@ public final class BenchCluster {
     public BenchCluster with(String variable, String value) {
         Map<String, String> more = new HashMap<>(environment);
         more.put(variable, value);
-        return new BenchCluster(testbed, checkout, directory, portOffset, upOptions, more);
-    }
-
-    /** Returns the directory in which the {@link #data} directory lies. */
-    public Path directory() {
-        return directory;
+        return new BenchCluster(testbed, checkout, data, portOffset, upOptions, more);
     }
 
     public Path data() {
@@ -113,20 +106,12 @@ public final class BenchCluster {
         return data.resolve("cluster.properties");
     }
 
-    public int portOffset() {
-        return portOffset;
-    }
-
     /** Returns the process id of each running service, by names such as {@code acceptor-0}. */
     public SortedMap<String, Long> services() {
         SortedMap<String, Long> services = new TreeMap<>();
-        ClusterProcesses processes = processes();
+        ClusterProcesses processes = new ClusterProcesses(DataDirectory.of(data));
         processes.data().living().forEach(service -> services.put(service.toString(), processes.pid(service)));
         return services;
-    }
-
-    public ClusterProcesses processes() {
-        return new ClusterProcesses(DataDirectory.of(data));
     }
 
     /** Returns the process id of a service such as {@code acceptor-0}. */
@@ -136,11 +121,6 @@ public final class BenchCluster {
             throw new IOException("this benchmark needs " + service + ", which the cluster does not have");
         }
         return pid;
-    }
-
-    /** Returns the name of the first service that delivers values. */
-    public String learner() {
-        return services().containsKey("replica-0") ? "replica-0" : "learner-0";
     }
 
     /** Returns where a service such as {@code client-0} answers HTTP, as host:port. */

@@ -72,8 +72,8 @@ public final class Testbed implements AutoCloseable {
      */
     public BenchCluster up(Path checkout, int portOffset, List<String> options, Map<String, String> environment)
             throws IOException, InterruptedException {
-        BenchCluster cluster = new BenchCluster(this, checkout, Files.createTempDirectory(directory, "cluster"),
-                portOffset, options, environment);
+        BenchCluster cluster = new BenchCluster(this, checkout,
+                Files.createTempDirectory(directory, "cluster").resolve("data"), portOffset, options, environment);
         clusters.add(cluster);
         cluster.up();
         return cluster;

@@ -3,13 +3,10 @@ package io.synod.benchmarks.load;
 import io.synod.Codec;
 import io.synod.Command;
 import io.synod.Log;
-import io.synod.Query;
 import io.synod.Replicated;
 import io.synod.Synod;
 import io.synod.cli.load.generator.LoadGenerator;
 import io.synod.cli.load.generator.LoadTarget;
-import io.synod.lock.Lease;
-import io.synod.lock.Locks;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -18,16 +15,13 @@ import java.util.function.Supplier;
 
 /**
  * Loads a cluster through the library. Its own arguments are a cluster file or a connection string, and
- * {@code append|keyed|call|read|lock|one-lock}.
+ * {@code keyed|call}.
  */
 public final class LibraryTarget implements LoadTarget {
 
     interface Counter {
         @Command
         long increment();
-
-        @Query
-        long count();
     }
 
     private static final class InMemory implements Counter {
@@ -36,11 +30,6 @@ public final class LibraryTarget implements LoadTarget {
         @Override
         public long increment() {
             return ++count;
-        }
-
-        @Override
-        public long count() {
-            return count;
         }
     }
 
@@ -66,11 +55,6 @@ public final class LibraryTarget implements LoadTarget {
     public void drive(LoadGenerator load) throws Exception {
         try (Synod synod = cluster.contains("://") ? Synod.connect(cluster) : Synod.connect(Path.of(cluster))) {
             switch (operation) {
-                case "append" -> {
-                    Log<byte[]> log = synod.log(Codec.BYTES);
-                    byte[] value = new byte[load.valueBytes()];
-                    pipeline(load, () -> log.append(value));
-                }
                 case "keyed" -> {
                     Log<byte[]> log = synod.log(Codec.BYTES);
                     byte[] value = new byte[load.valueBytes()];
@@ -80,21 +64,6 @@ public final class LibraryTarget implements LoadTarget {
                 case "call" -> {
                     try (Replicated<Counter> counter = synod.replicate("counter", Counter.class, new InMemory())) {
                         pipeline(load, () -> counter.async(Counter::increment));
-                    }
-                }
-                case "read" -> {
-                    try (Replicated<Counter> counter = synod.replicate("counter", Counter.class, new InMemory())) {
-                        Callers.repeat(load, _ -> counter.read().count());
-                    }
-                }
-                case "lock", "one-lock" -> {
-                    boolean one = operation.equals("one-lock");
-                    try (Locks locks = new Locks(synod, "locks")) {
-                        Callers.repeat(load, caller -> {
-                            try (Lease lease = locks.acquire(one ? "lock" : "lock " + caller)) {
-                                lease.fencingNumber();
-                            }
-                        });
                     }
                 }
                 default -> throw new IllegalArgumentException("no such operation: " + operation);

@@ -10,6 +10,8 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /**
  * Submits by {@code POST /api/values}, one value after the other over each of some connections that stay open. Its own
@@ -37,19 +39,29 @@ public final class PostTarget implements LoadTarget {
     public void drive(LoadGenerator load) {
         byte[] request = (method + " /api/values HTTP/1.1\r\nHost: " + service.getAuthority() + "\r\nContent-Length: "
                 + load.valueBytes() + "\r\n\r\n" + "v".repeat(load.valueBytes())).getBytes(StandardCharsets.US_ASCII);
-        Callers.run(load, _ -> {
-            try (Socket socket = new Socket(service.getHost(), service.getPort())) {
-                socket.setTcpNoDelay(true);
-                OutputStream out = socket.getOutputStream();
-                InputStream in = new BufferedInputStream(socket.getInputStream());
-                while (!load.isOver()) {
-                    long begunNanos = System.nanoTime();
-                    out.write(request);
-                    readAnswer(in);
-                    load.done(1, begunNanos);
-                }
+        load.begin();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < load.outstanding(); i++) {
+                threads.execute(() -> repeat(request, load));
             }
-        });
+        }
+    }
+
+    /** Sends the request over one connection until the load is over. A failure ends the load. */
+    private void repeat(byte[] request, LoadGenerator load) {
+        try (Socket socket = new Socket(service.getHost(), service.getPort())) {
+            socket.setTcpNoDelay(true);
+            OutputStream out = socket.getOutputStream();
+            InputStream in = new BufferedInputStream(socket.getInputStream());
+            while (!load.isOver()) {
+                long begunNanos = System.nanoTime();
+                out.write(request);
+                readAnswer(in);
+                load.done(1, begunNanos);
+            }
+        } catch (IOException | RuntimeException e) {
+            load.fail(e);
+        }
     }
 
     private static void readAnswer(InputStream in) throws IOException {

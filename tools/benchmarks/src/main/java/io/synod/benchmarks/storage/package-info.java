@@ -1,4 +1,4 @@
-/** The benchmarks of erasure, snapshots, repair and a growing log. */
+/** The benchmarks of erasure, repair and a growing log. */
 @NullMarked
 package io.synod.benchmarks.storage;
 
