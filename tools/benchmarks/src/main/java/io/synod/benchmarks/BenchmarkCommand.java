@@ -8,6 +8,7 @@ import io.synod.benchmarks.comparison.SicknessBenchmark;
 import io.synod.benchmarks.cost.IdleBenchmark;
 import io.synod.benchmarks.cost.KeyCostBenchmark;
 import io.synod.benchmarks.cost.ProfileBenchmark;
+import io.synod.benchmarks.cost.SoakBenchmark;
 import io.synod.benchmarks.events.EventsBenchmark;
 import io.synod.benchmarks.events.ProjectionBenchmark;
 import io.synod.benchmarks.harness.Point;
@@ -42,7 +43,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 LatencyBenchmark.class, OptionsBenchmark.class, EventsBenchmark.class, ProjectionBenchmark.class,
                 ErasureBenchmark.class, ScrubCostBenchmark.class, HealingBenchmark.class, LimitsBenchmark.class,
                 ProfileBenchmark.class, FiguresBenchmark.class, KeyCostBenchmark.class, StoreReadsBenchmark.class,
-                ScaleBenchmark.class, IdleBenchmark.class, SicknessBenchmark.class, RoundTripsBenchmark.class
+                ScaleBenchmark.class, IdleBenchmark.class, SoakBenchmark.class, SicknessBenchmark.class,
+                RoundTripsBenchmark.class
         })
 public final class BenchmarkCommand {
 

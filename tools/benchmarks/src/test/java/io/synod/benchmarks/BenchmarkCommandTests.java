@@ -29,6 +29,7 @@ class BenchmarkCommandTests {
             events --memory                           | PostgreSQL is durable
             projection --events 0                     | --events
             networks --on moon                        | moon
+            soak --minutes 2 --every 3                | --every
             sickness kafka                            | no such system: kafka
             limits 1 --memory                         | write 'memory' after TURNS
             erasure --millions 0                      | --millions

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 
 /** {@code tools/benchmarks/run idle}. */
 @Command(name = "idle", description = {
-        "Shows the processor time and the wake-ups of three idle replicas, by thread.",
+        "Shows the processor time and the wake-ups of three idle replicas, by thread, and their memory.",
         "The replicas have the JVM options of production. They take a load, rest for the warm-up, and are then"
                 + " measured. Needs Linux."
 })
@@ -71,6 +71,10 @@ public final class IdleBenchmark extends ClusterBenchmark {
         System.out.println("| service | thread | percent of a core | wake-ups/s |");
         System.out.println("|---|---|---|---|");
         read(cluster).forEach((service, after) -> print(service, before.getOrDefault(service, after), after));
+        System.out.println("\n| service |" + Footprint.HEAD + "\n|---|---|---|---|---|");
+        for (Map.Entry<String, Long> service : cluster.services().entrySet()) {
+            System.out.println("| " + service.getKey() + " |" + Footprint.cells(testbed, service.getValue()));
+        }
     }
 
     private static Map<String, Reading> read(BenchCluster cluster) throws IOException {

@@ -11,7 +11,6 @@ import io.synod.benchmarks.harness.Timing;
 import io.synod.benchmarks.load.LibraryTarget;
 import io.synod.protocol.SessionLimits;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +59,7 @@ public final class KeyCostBenchmark extends ClusterBenchmark {
         Map<String, String> environment = new HashMap<>(Jvm.asInProduction());
         environment.put("PAXOS_LEARNER_KEYS_KEPT_FOR", keptFor);
         BenchCluster cluster = up(testbed, Jvm.CHECKOUT, portOffset, List.of(), environment);
-        String url = Files.readString(cluster.data().resolve("url")).strip();
+        String url = cluster.url();
         for (double keys = 0; keys < SessionLimits.DEFAULT.keysMax();) {
             keys += load(testbed, Point.of(100), url).perSecond() * timing.duration().millis() / 1_000;
         }

@@ -84,8 +84,7 @@ public final class EventsBenchmark extends ClusterBenchmark {
             System.err.println("Synod by " + transport + " against " + postgres.start());
             BenchCluster cluster = up(testbed, Jvm.CHECKOUT, 0, List.of("--replicas", "3", "--retention", "unlimited"),
                     Jvm.asInProduction());
-            String address = transport == Transport.URL ? Files.readString(cluster.data().resolve("url")).strip()
-                    : cluster.file().toString();
+            String address = transport == Transport.URL ? cluster.url() : cluster.file().toString();
             Jvm jvm = Jvm.PLAIN.with("--enable-native-access=ALL-UNNAMED").asComparedClient();
             try (Child client = testbed.start(jvm, EventsClient.class.getName(), List.of())) {
                 client.tell(JsonMapper.shared().writeValueAsString(new EventsClient.Plan(

@@ -14,7 +14,6 @@ import io.synod.benchmarks.harness.Results;
 import io.synod.benchmarks.harness.Testbed;
 import io.synod.cluster.property.Ranges;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -73,7 +72,7 @@ public final class ProjectionBenchmark extends ClusterBenchmark {
             System.err.println(postgres.start(0));
             BenchCluster cluster = up(testbed, Jvm.CHECKOUT, 0, List.of("--replicas", "3", "--retention", "unlimited"),
                     Jvm.asInProduction());
-            String url = Files.readString(cluster.data().resolve("url")).strip();
+            String url = cluster.url();
             String database = postgres.url() + "&reWriteBatchedInserts=true";
             Instances instances = number -> startExample(testbed, url, database + "&ApplicationName=" + number);
             try (Synod synod = Synod.connect(url); SalesTable table = new SalesTable(database)) {

@@ -106,6 +106,11 @@ public final class BenchCluster {
         return data.resolve("cluster.properties");
     }
 
+    /** Returns the connection string of applications. */
+    public String url() throws IOException {
+        return Files.readString(data.resolve("url")).strip();
+    }
+
     /** Returns the process id of each running service, by names such as {@code acceptor-0}. */
     public SortedMap<String, Long> services() {
         SortedMap<String, Long> services = new TreeMap<>();
