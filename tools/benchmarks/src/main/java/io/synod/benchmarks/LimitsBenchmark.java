@@ -12,7 +12,6 @@ import io.synod.benchmarks.harness.Testbed;
 import io.synod.benchmarks.harness.Timing;
 import io.synod.benchmarks.load.FloorTarget;
 import io.synod.benchmarks.load.PostTarget;
-import io.synod.benchmarks.load.SubmitSocketTarget;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.property.Ranges;
@@ -34,9 +33,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "limits", description = {
         "Compares a cluster with what this machine allows.",
         "The floor of 'synod bench' is processes that only seal, send and sync the same bytes. The floor of POST"
-                + " is the same "
-                + "service answering without the cluster. It also measures the start, the first seconds, memory and "
-                + "/ws/submit. For Linux."
+                + " is the same service answering without the cluster. It also measures the start, the first seconds"
+                + " and memory. For Linux."
 })
 final class LimitsBenchmark extends ClusterBenchmark {
 
@@ -44,7 +42,6 @@ final class LimitsBenchmark extends ClusterBenchmark {
             List.of(Point.of(1_000), new Point(100, 1_024), Point.of(100), Point.of(10), Point.of(1));
     /** The datagram of one value of 64 bytes. */
     private static final Point PING = new Point(1, 116);
-    private static final Point SOCKET_WINDOW = Point.of(4_000);
     private static final Pattern SECOND = Pattern.compile("(?m)^ *\\d+ s +([\\d,]+) values/s");
     /** In a thread's {@code stat} of Linux: the name of a compiler, and its ticks in user and kernel mode. */
     private static final Pattern COMPILER = Pattern.compile("\\(C[12] Compiler[^)]*\\)(?: \\S+){11} (\\d+) (\\d+)");
@@ -117,10 +114,6 @@ final class LimitsBenchmark extends ClusterBenchmark {
             results.turn("POST by " + connections,
                     () -> testbed.load(Jvm.LIKE_A_SERVICE, post, point, timing, service, "POST"),
                     () -> testbed.load(Jvm.LIKE_A_SERVICE, post, point, timing, service, "OPTIONS"));
-        }
-        for (String format : List.of("binary", "json")) {
-            results.turn("/ws/submit, " + format, () -> testbed.load(Jvm.LIKE_A_SERVICE,
-                    SubmitSocketTarget.class.getName(), SOCKET_WINDOW, timing, service, format));
         }
     }
 
