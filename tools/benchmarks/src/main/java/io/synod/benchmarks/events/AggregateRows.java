@@ -19,6 +19,11 @@ import java.util.stream.Stream;
  */
 final class AggregateRows {
 
+    private static final String HEADING = """
+            | commands, with warm caches | callers | Synod, a second | p99, ms | plain PostgreSQL, a second | p99, ms \
+            | ratio | cached PostgreSQL, a second | p99, ms | ratio | events in a stream |
+            |---|---|---|---|---|---|---|---|---|---|---|
+            """;
     private static final int LONG_EVENTS = 10_000;
     /** A trial has a tenth of the streams and half the time of other rows, which keeps the whole run short. */
     private static final int STREAMS_DIVISOR = 10;
@@ -55,27 +60,27 @@ final class AggregateRows {
             }
         }
         Span time = plan.time().times(TIME_SHARE);
-        Map<Row, List<TrialTriple>> results = new EnumMap<>(Row.class);
+        Map<Row, List<Turn>> results = new EnumMap<>(Row.class);
         for (int turn = 0; turn < plan.turns(); turn++) {
             database.vacuum();
             for (Row row : rows) {
-                TrialTriple result = takeTurns(row, turn % 2 == 0, time, time);
+                Turn result = takeTurns(row, turn % 2 == 0, time, time);
                 results.computeIfAbsent(row, _ -> new ArrayList<>()).add(result);
-                progress.accept(TrialTriple.line(row, List.of(result)));
+                progress.accept(Turn.line(row, List.of(result)));
             }
         }
-        System.out.print(TrialTriple.HEADING);
-        results.forEach((row, turns) -> System.out.println(TrialTriple.line(row, turns)));
+        System.out.print(HEADING);
+        results.forEach((row, turns) -> System.out.println(Turn.line(row, turns)));
     }
 
-    private TrialTriple takeTurns(Row row, boolean isForwards, Span synodTime, Span postgresTime)
+    private Turn takeTurns(Row row, boolean isForwards, Span synodTime, Span postgresTime)
             throws SQLException, InterruptedException {
         triple++;
         // Synod runs in the middle, next to both of the trials that it is compared with.
         Trial first = ofPostgres(row, !isForwards, postgresTime);
         Trial middle = ofSynod(row, synodTime);
         Trial last = ofPostgres(row, isForwards, postgresTime);
-        return isForwards ? new TrialTriple(middle, first, last) : new TrialTriple(middle, last, first);
+        return isForwards ? new Turn(middle, first, last) : new Turn(middle, last, first);
     }
 
     private Trial ofSynod(Row row, Span time) throws SQLException, InterruptedException {

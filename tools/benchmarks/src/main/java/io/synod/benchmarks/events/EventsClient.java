@@ -41,6 +41,10 @@ public final class EventsClient {
     /** Of PostgreSQL, only the driver has code to compile. */
     static final double POSTGRES_WARMUP_SHARE = 1 / 6.0;
 
+    private static final String HEADING = """
+            | load | callers | Synod, a second | p99, ms | PostgreSQL, a second | p99, ms | ratio | events read |
+            |---|---|---|---|---|---|---|---|
+            """;
     private static final String ACCOUNT = "account-";
     private static final String ARCHIVE = "archive-";
     private static final String REPLAYED = ACCOUNT + "1";
@@ -98,7 +102,7 @@ public final class EventsClient {
         if (plan.warmup.millis() > 0) {
             warmUp(rows);
         }
-        System.out.print(TrialPair.HEADING);
+        System.out.print(HEADING);
         boolean isLarge = false;
         for (Row row : rows) {
             if (row.streams == Row.Streams.ARCHIVE && !isLarge) {
@@ -140,11 +144,12 @@ public final class EventsClient {
         if (row == Row.REPLAY) {
             database.createPrefixIndex(REPLAYED);
         }
-        List<TrialPair> pairs = new ArrayList<>();
+        List<Turn> pairs = new ArrayList<>();
         for (int turn = 0; turn < plan.turns; turn++) {
             pairs.add(takeTurns(row, turn % 2 == 0));
+            List<Trial> last = pairs.getLast().trials();
             progress(String.format(Locale.ROOT, "%s: Synod %,.0f, PostgreSQL %,.0f a second", row,
-                    pairs.getLast().synod().perSecond(), pairs.getLast().postgres().perSecond()));
+                    last.getFirst().perSecond(), last.getLast().perSecond()));
         }
         if (row == Row.REPLAY) {
             database.dropPrefixIndex();
@@ -152,7 +157,7 @@ public final class EventsClient {
         if (row.writes()) {
             audit();
         }
-        String line = TrialPair.line(row, pairs);
+        String line = Turn.line(row, pairs);
         progress(line);
         System.out.println(line);
     }
@@ -163,15 +168,15 @@ public final class EventsClient {
         database.vacuum();
     }
 
-    private TrialPair takeTurns(Row row, boolean isSynodFirst) throws IOException, SQLException, InterruptedException {
+    private Turn takeTurns(Row row, boolean isSynodFirst) throws IOException, SQLException, InterruptedException {
         pair++;
         synod.catchUpWith(postgres, ACCOUNT);
         postgres.catchUpWith(synod, ACCOUNT);
         if (isSynodFirst) {
-            return new TrialPair(trial(synod, plan.synod, row), trial(postgres, plan.postgres, row));
+            return new Turn(trial(synod, plan.synod, row), trial(postgres, plan.postgres, row));
         }
         Trial first = trial(postgres, plan.postgres, row);
-        return new TrialPair(trial(synod, plan.synod, row), first);
+        return new Turn(trial(synod, plan.synod, row), first);
     }
 
     private Trial trial(CheckedStore store, Servers servers, Row row)

@@ -1,13 +1,12 @@
 package io.synod.benchmarks.harness;
 
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A temporary directory, and the processes and clusters that a benchmark starts in it. Closing ends all of them and
@@ -79,17 +78,6 @@ public final class Testbed implements AutoCloseable {
         return cluster;
     }
 
-    /** Deletes a directory with all that is in it, if it exists. */
-    public static void delete(Path tree) throws IOException {
-        if (Files.exists(tree)) {
-            try (Stream<Path> files = Files.walk(tree)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        }
-    }
-
     /** Ends all processes and clusters, and keeps their files. */
     public void endAll() throws IOException {
         children.forEach(Child::close);
@@ -110,6 +98,6 @@ public final class Testbed implements AutoCloseable {
     @Override
     public void close() throws IOException {
         endAll();
-        delete(directory);
+        StoreFiles.deleteTree(directory);
     }
 }

@@ -168,7 +168,7 @@ public final class ScaleBenchmark extends TestbedBenchmark {
         long values = learner(cluster, REPLICA).values();
         cluster.stop();
         time("check of the backup", cluster, "backup", "--verify", backup);
-        Testbed.delete(cluster.data());
+        StoreFiles.deleteTree(cluster.data());
         time("restore", cluster, "restore", backup, "--port-offset", PORT_OFFSET);
         if (learner(cluster, REPLICA).values() != values) {
             throw new IOException("the restored log has another number of values than " + values);
@@ -176,7 +176,7 @@ public final class ScaleBenchmark extends TestbedBenchmark {
         long begunNanos = System.nanoTime();
         await("the index", () -> isIndexed(cluster));
         report("index after the restore, s", "%.1f", secondsSince(begunNanos));
-        Testbed.delete(backup);
+        StoreFiles.deleteTree(backup);
     }
 
     private void addMember(BenchCluster cluster) throws IOException, InterruptedException {
@@ -191,7 +191,7 @@ public final class ScaleBenchmark extends TestbedBenchmark {
             cluster.start("members", "remove", "replica", id).await(STEP_MAX);
             try (Stream<Path> stores = Files.list(cluster.data().resolve("store"))) {
                 for (Path store : stores.filter(path -> path.getFileName().toString().contains(added)).toList()) {
-                    Testbed.delete(store);
+                    StoreFiles.deleteTree(store);
                 }
             }
         }
