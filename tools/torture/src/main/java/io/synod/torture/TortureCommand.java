@@ -117,7 +117,7 @@ public final class TortureCommand implements Callable<Integer> {
             running.startAll(READY_SECONDS_MAX);
             Torture torture = new Torture(hosts, history, findings, out, soak);
             try (ClientDrivers drivers = ClientDrivers.start(shape, cluster.directory().resolve("log"), out);
-                    ScheduledNemesis nemesis = new ScheduledNemesis(hosts, means, faults, millis, history, findings)) {
+                    Nemesis nemesis = new Nemesis(hosts, means, faults, millis, history, findings)) {
                 torture.run(nemesis, drivers.running());
                 drivers.complaints().forEach(findings::crash);
                 summary.addAll(nemesis.summary());
