@@ -39,20 +39,6 @@ public final class ErasureCounters {
         }
     }
 
-    void add(ErasureCounters other) {
-        completed += other.completed;
-        passes += other.passes;
-        resumed += other.resumed;
-        skipped += other.skipped;
-        instances += other.instances;
-        buffered += other.buffered;
-        keyed += other.keyed;
-        snapshots += other.snapshots;
-        checkpoints += other.checkpoints;
-        replayed += other.replayed;
-        backups += other.backups;
-    }
-
     @Override
     public String toString() {
         return "erasures: " + completed + " called complete, " + passes + " passes (" + resumed + " after a restart, "

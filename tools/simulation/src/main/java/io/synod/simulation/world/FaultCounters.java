@@ -1,5 +1,6 @@
 package io.synod.simulation.world;
 
+import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -75,47 +76,26 @@ public final class FaultCounters {
 
     /** Adds the counters of another run. */
     public void add(FaultCounters other) {
-        lost += other.lost;
-        doubled += other.doubled;
-        replayed += other.replayed;
-        straggled += other.straggled;
-        garbled += other.garbled;
-        deferred += other.deferred;
-        cut += other.cut;
-        forged += other.forged;
-        overflowed += other.overflowed;
-        tooLong += other.tooLong;
-        partitions += other.partitions;
-        clogs += other.clogs;
-        pauses += other.pauses;
-        hangs += other.hangs;
-        hangsOutlasted += other.hangsOutlasted;
-        crashes += other.crashes;
-        forgotten += other.forgotten;
-        rejoined += other.rejoined;
-        moves += other.moves;
-        slowDisks += other.slowDisks;
-        failedCommits += other.failedCommits;
-        damagedLearners += other.damagedLearners;
-        fullLearners += other.fullLearners;
-        failedLearners += other.failedLearners;
-        misledLearners += other.misledLearners;
-        wrongBatches += other.wrongBatches;
-        memberChanges += other.memberChanges;
-        recoveries += other.recoveries;
-        restores += other.restores;
-        repeatedRestores += other.repeatedRestores;
-        otherFounders += other.otherFounders;
-        survivors += other.survivors;
-        handOvers += other.handOvers;
-        upgrades += other.upgrades;
-        mistakes += other.mistakes;
-        formerLogs.add(other.formerLogs);
+        addCounts(this, other);
+        addCounts(formerLogs, other.formerLogs);
+        addCounts(erasures, other.erasures);
         other.connections.forEach((what, count) -> connections.merge(what, count, Long::sum));
         other.owners.forEach((what, count) -> owners.merge(what, count, Long::sum));
         other.commands.forEach((what, count) -> commands.merge(what, count, Long::sum));
         other.history.forEach((what, count) -> history.merge(what, count, Long::sum));
-        erasures.add(other.erasures);
+    }
+
+    /** Adds each public field of the type {@code long}, so that no new counter can be left out of the totals. */
+    private static <T> void addCounts(T sum, T more) {
+        try {
+            for (Field field : sum.getClass().getFields()) {
+                if (field.getType() == long.class) {
+                    field.setLong(sum, field.getLong(sum) + field.getLong(more));
+                }
+            }
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     @Override

@@ -15,15 +15,6 @@ public final class FormerLogCounters {
     /** The restarts of members that had been told. */
     public long restartsAfterTold;
 
-    void add(FormerLogCounters other) {
-        members += other.members;
-        outlastedRecoveries += other.outlastedRecoveries;
-        decided += other.decided;
-        restarts += other.restarts;
-        told += other.told;
-        restartsAfterTold += other.restartsAfterTold;
-    }
-
     @Override
     public String toString() {
         return "former logs: " + members + " members stayed (" + outlastedRecoveries
