@@ -33,7 +33,7 @@ public final class SoakBenchmark extends ClusterBenchmark {
     private int every = 5;
 
     @Option(names = "--retention", paramLabel = "LIMITS", description = "As in 'synod up'. Default: ${DEFAULT-VALUE}.")
-    private String retention = "bytes=128MB";
+    private String retention = "bytes=64MB";
 
     @Override
     protected void check() {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +25,8 @@ public final class SoakLoad {
 
     static final String FAILED = "a call has failed: ";
 
-    private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final int APPENDS_A_ROUND = 10;
+    private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final int APPENDS_A_ROUND = 20;
     private static final int STREAMS = 10;
     /** New streams replace the old ones so often, because an aggregate cannot load a stream that retention has cut. */
     private static final int STREAM_SECONDS = 10;
@@ -41,8 +42,8 @@ public final class SoakLoad {
 
     public static void main(String[] arguments) throws InterruptedException {
         // The lives differ in length, so that the consumer moves from one application to the other.
-        repeat(arguments[0], synod -> live(synod, 500));
-        repeat(arguments[0], synod -> live(synod, 700));
+        repeat(arguments[0], synod -> live(synod, 125));
+        repeat(arguments[0], synod -> live(synod, 175));
         repeat(arguments[0], synod -> {
             Thread.sleep(ERASURE_MAX.dividedBy(2));
             long nextNanos = System.nanoTime() + ERASURE_MAX.dividedBy(2).toNanos();
@@ -66,6 +67,7 @@ public final class SoakLoad {
                 } catch (Exception e) {
                     System.err.println(FAILED + e + " at " + Instant.now());
                     count("failures", 1);
+                    LockSupport.parkNanos(ROUND_NANOS);
                 }
             }
         });
