@@ -37,7 +37,10 @@ class PublicApiTests {
 
     @Test
     void itIsAsListed() throws IOException {
-        List<String> lines = new ClassFileImporter().importPackages(PACKAGES).stream()
+        // The packages below io.synod hold the whole product, which takes long to read.
+        Pattern files = Pattern.compile(".*/(" + String.join("|", PACKAGES).replace('.', '/') + ")/[^/]+");
+        List<String> lines = new ClassFileImporter().withImportOption(location -> location.matches(files))
+                .importPackages(PACKAGES).stream()
                 .filter(type -> PACKAGES.contains(type.getPackageName()))
                 .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC)
                         || type.getModifiers().contains(JavaModifier.PROTECTED))

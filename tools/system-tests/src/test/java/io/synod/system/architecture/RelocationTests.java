@@ -20,27 +20,27 @@ class RelocationTests {
 
     private static final String SHADED = "io.synod.shaded.";
 
-    private final JavaClasses classes = new ClassFileImporter().importPaths(
+    private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(
             Path.of(System.getProperty("synod.root"), "common/target/classes"),
             Path.of(System.getProperty("synod.root"), "library/client/target/classes"));
 
     @Test
     void noClassHasOrUsesTheOriginalNameOfALibrary() {
-        assertThat(classes).extracting(JavaClass::getName).allMatch(name -> name.startsWith("io.synod."));
+        assertThat(CLASSES).extracting(JavaClass::getName).allMatch(name -> name.startsWith("io.synod."));
         noClasses().should().dependOnClassesThat().resideInAnyPackage("tools.jackson..", "org.yaml..",
-                "org.objectweb..").check(classes);
+                "org.objectweb..").check(CLASSES);
     }
 
     @Test
     void theLibrariesNeedNoFurtherModuleOfTheJdk() {
         noClasses().that().resideInAPackage(SHADED + ".").should().dependOnClassesThat()
                 .resideInAnyPackage("java.beans..", "java.sql..", "java.util.logging..", "javax..")
-                .because("the descriptors of the modules do not require them").check(classes);
+                .because("the descriptors of the modules do not require them").check(CLASSES);
     }
 
     @Test
     void oneClassForEachFormatUsesALibrary() {
-        assertThat(classes.stream().filter(type -> !type.getName().startsWith(SHADED))
+        assertThat(CLASSES.stream().filter(type -> !type.getName().startsWith(SHADED))
                 .filter(type -> type.getDirectDependenciesFromSelf().stream()
                         .anyMatch(dependency -> dependency.getTargetClass().getName().startsWith(SHADED)))
                 .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")).distinct())
