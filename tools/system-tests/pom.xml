@@ -249,7 +249,10 @@
           <groups>${synod.tags}</groups>
           <!-- Tags that no test has are an error, not a build that passes without a test. -->
           <failIfNoTests>true</failIfNoTests>
-          <!-- Two classes run at a time, so that one works while the other waits. A class that is @Isolated runs alone. -->
+          <!--
+            Two classes run at a time, so that one works while the other waits. A class that is @Isolated runs alone. The
+            longest classes have an @Order and begin first, or one of them would be left to run alone at the end.
+          -->
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
@@ -257,6 +260,7 @@
               junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
               junit.jupiter.execution.parallel.config.strategy = fixed
               junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
             </configurationParameters>
           </properties>
           <systemPropertyVariables>

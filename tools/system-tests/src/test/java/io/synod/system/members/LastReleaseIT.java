@@ -8,12 +8,14 @@ import io.synod.ConsumerClaim;
 import io.synod.system.support.Await;
 import io.synod.system.support.Tags;
 import java.util.Objects;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The last release beside this version. */
 @Tag(Tags.MEMBERS)
 @Tag(Tags.SLOW)
+@Order(1)
 class LastReleaseIT extends ReleaseScenarios {
 
     @Override

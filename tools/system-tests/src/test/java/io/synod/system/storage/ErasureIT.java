@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Erased bytes leave every file, and nothing else changes. {@link ReleasedDataIT} erases among separate roles. */
 @Tag(Tags.STORAGE)
+@Order(3)
 class ErasureIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
