@@ -759,6 +759,30 @@
         </plugins>
       </build>
     </profile>
+    <!-- Compiles nothing and makes no archive, but takes those that a build has just left. ".ci/run" uses it after "mvn verify". -->
+    <profile>
+      <id>compiled</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <!-- The step stays in its phase, because only then does Maven give other modules the classes of these tests. -->
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <skip>true</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!--
       This profile adds what a release has: all archives, sources and Javadoc of the library, and a bill of materials in each
       service. Scripts make these by "mvn -DskipTests package" or "install", so that property implies this profile.

@@ -19,7 +19,26 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
+  # The script names its parts, so that none of them can be missing here. The long tier is one job.
+  parts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        shell: bash
+        run: ${{ inputs.long && 'echo --long' || '.ci/run --parts' }} | jq -Rr '"names=\(split(" "))"' >> "$GITHUB_OUTPUT"
+
   test:
+    needs: parts
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
     runs-on: ubuntu-24.04
     # GitHub ends every job after 360 minutes.
     timeout-minutes: ${{ inputs.long && 360 || 90 }}
@@ -49,13 +68,13 @@ jobs:
           grep -ohE '(eclipse-temurin|maven|prom/prometheus|grafana/grafana):[A-Za-z0-9._-]+' Dockerfile docker-compose.yml |
             sort -u | xargs -n 1 docker pull --quiet
       # The tests of power cuts and of lost datagrams need root.
-      - run: sudo --preserve-env --set-home env "PATH=$PATH" .ci/run ${{ inputs.long && '--long' || '' }}
+      - run: sudo --preserve-env --set-home env "PATH=$PATH" .ci/run ${{ matrix.part }}
         # This step ends before the job does, so that the reports of a run that hangs are still uploaded.
         timeout-minutes: ${{ inputs.long && 345 || 80 }}
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.part }}
           path: |
             target/*.log
             **/target/*-reports
