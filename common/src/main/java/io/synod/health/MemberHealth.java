@@ -54,6 +54,9 @@ public final class MemberHealth {
     private long decided;
     private long decidedNanos;
     private long promptNanos;
+    private long accepted;
+    /** By how many instances the log has outgrown four times the votes of an acceptor that is late. */
+    private long deficit;
 
     /** @param leaseNanos the lease of learners. A longer one than 3 s shows that the cluster is meant to be slower */
     public MemberHealth(long leaseNanos, long nowNanos) {
@@ -117,14 +120,19 @@ public final class MemberHealth {
         ProposerView proposer = views.proposer;
         long watermark = acceptor != null ? acceptor.watermark() : proposer != null ? proposer.watermark() : 0;
         decidedNanos = watermark == decided ? decidedNanos : views.takenNanos;
+        long newlyDecided = watermark - decided;
         decided = watermark;
         // No acceptor makes up for missed votes, and no leader is to blame while the cluster decides nothing.
         boolean isGrowing = views.takenNanos - decidedNanos < lateNanos;
         if (acceptor != null) {
             // A leader with a slow line may starve a sound follower, so a replica is judged by its deliveries instead.
             long due = isGrowing && votes(acceptor) && views.learner == null ? watermark : 0;
-            ifLate(Cause.VOTES, votes.nanos(acceptor.highestInstance(), due, views.takenNanos),
-                    "is behind with its votes by ");
+            long nanos = votes.nanos(acceptor.highestInstance(), due, views.takenNanos);
+            // Such a leader makes a sound acceptor late too, but the log then grows little faster than its votes.
+            long newlyAccepted = acceptor.counters().accepts() - accepted;
+            accepted += newlyAccepted;
+            deficit = nanos == 0 ? 0 : Math.max(0, deficit + newlyDecided - 4 * newlyAccepted);
+            ifLate(Cause.VOTES, deficit > 0 ? nanos : 0, "is behind with its votes by ");
             if (acceptor.diskNearlyFull()) {
                 symptoms.put(Cause.DISK, "takes nothing new: its disk is nearly full");
             }

@@ -173,6 +173,12 @@ class SickMemberTests {
         theSickMemberAndNoOtherIsNamed(new Case(shape, MemberFault.SLOW_LINE, "leader", Load.HEAVY, "backlog", seed));
     }
 
+    @ParameterizedTest
+    @CsvSource({"ONE_LEARNER, 152", "THREE_LEARNERS, 185"})
+    void anAcceptorThatASlowLeaderKeepsWaitingIsNotNamed(Shape shape, long seed) {
+        theSickMemberAndNoOtherIsNamed(new Case(shape, MemberFault.SLOW_LINE, "leader", Load.HEAVY, "backlog", seed));
+    }
+
     /** With seed 2 the leader has no queue at first. With seed 44 more than 64 KiB are in flight for a moment. */
     @ParameterizedTest
     @CsvSource({"2", "44"})
