@@ -4,7 +4,7 @@ import io.synod.protocol.message.AcceptRefused;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.SubmitRefused;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
  * The wire codes of enumerated fields. They are listed explicitly, so that reordering an enum does not change the wire
@@ -19,83 +19,30 @@ final class Codes {
      */
     static final byte ENVELOPES = 2;
 
+    static final List<AcceptRefused.Reason> ACCEPT_REFUSALS =
+            List.of(AcceptRefused.Reason.STORAGE_FULL, AcceptRefused.Reason.NOT_VOTING);
+    static final List<SubmitRefused.Reason> SUBMIT_REFUSALS = List.of(SubmitRefused.Reason.OVERLOADED,
+            SubmitRefused.Reason.NO_LEADER, SubmitRefused.Reason.TOO_LARGE, SubmitRefused.Reason.MALFORMED);
+    static final List<AcceptorBeacon.Status> STATUSES = List.of(AcceptorBeacon.Status.FORMING,
+            AcceptorBeacon.Status.VOTING, AcceptorBeacon.Status.OUT, AcceptorBeacon.Status.REJOINING);
+    static final List<HandOver.Step> STEPS = List.of(HandOver.Step.ASK, HandOver.Step.READY, HandOver.Step.NOT_READY,
+            HandOver.Step.STOPPING, HandOver.Step.LEAD);
+
     private Codes() {}
 
     static byte of(boolean flag) {
         return (byte) (flag ? 1 : 0);
     }
 
-    static byte of(AcceptRefused.Reason reason) {
-        return switch (reason) {
-            case STORAGE_FULL -> 1;
-            case NOT_VOTING -> 2;
-        };
+    /** Returns the code of a constant, which is its place in one of the lists above, counted from 1. */
+    static <E> byte of(List<E> all, E constant) {
+        return (byte) (all.indexOf(constant) + 1);
     }
 
-    static byte of(SubmitRefused.Reason reason) {
-        return switch (reason) {
-            case OVERLOADED -> 1;
-            case NO_LEADER -> 2;
-            case TOO_LARGE -> 3;
-            case MALFORMED -> 4;
-        };
-    }
-
-    static byte of(AcceptorBeacon.Status status) {
-        return switch (status) {
-            case FORMING -> 1;
-            case VOTING -> 2;
-            case OUT -> 3;
-            case REJOINING -> 4;
-        };
-    }
-
-    static byte of(HandOver.Step step) {
-        return switch (step) {
-            case ASK -> 1;
-            case READY -> 2;
-            case NOT_READY -> 3;
-            case STOPPING -> 4;
-            case LEAD -> 5;
-        };
-    }
-
-    static HandOver.@Nullable Step step(int code) {
-        return switch (code) {
-            case 1 -> HandOver.Step.ASK;
-            case 2 -> HandOver.Step.READY;
-            case 3 -> HandOver.Step.NOT_READY;
-            case 4 -> HandOver.Step.STOPPING;
-            case 5 -> HandOver.Step.LEAD;
-            default -> null;
-        };
-    }
-
-    static AcceptRefused.@Nullable Reason acceptRefusedReason(int code) {
-        return switch (code) {
-            case 1 -> AcceptRefused.Reason.STORAGE_FULL;
-            case 2 -> AcceptRefused.Reason.NOT_VOTING;
-            default -> null;
-        };
-    }
-
-    static SubmitRefused.@Nullable Reason submitRefusedReason(int code) {
-        return switch (code) {
-            case 1 -> SubmitRefused.Reason.OVERLOADED;
-            case 2 -> SubmitRefused.Reason.NO_LEADER;
-            case 3 -> SubmitRefused.Reason.TOO_LARGE;
-            case 4 -> SubmitRefused.Reason.MALFORMED;
-            default -> null;
-        };
-    }
-
-    static AcceptorBeacon.@Nullable Status status(int code) {
-        return switch (code) {
-            case 1 -> AcceptorBeacon.Status.FORMING;
-            case 2 -> AcceptorBeacon.Status.VOTING;
-            case 3 -> AcceptorBeacon.Status.OUT;
-            case 4 -> AcceptorBeacon.Status.REJOINING;
-            default -> null;
-        };
+    /** Reads the code of a constant. An unknown code rejects the message, and the result then means nothing. */
+    static <E> E read(List<E> all, WireReader in) {
+        int code = in.getUnsignedByte();
+        in.require(code >= 1 && code <= all.size());
+        return all.get(Math.clamp(code - 1L, 0, all.size() - 1));
     }
 }

@@ -101,16 +101,18 @@ final class MessageDecoder {
                     case ACCEPT -> new Accept(ballot(in), first(in), batch(in, in.remaining()));
                     case ACCEPTED -> accepted(level, in);
                     case PREEMPTED -> new Preempted(ballot(in), ballot(in), instance(in));
-                    case ACCEPT_REFUSED -> acceptRefused(in);
+                    case ACCEPT_REFUSED ->
+                            new AcceptRefused(ballot(in), first(in), Codes.read(Codes.ACCEPT_REFUSALS, in));
                     case TRIMMED -> new Trimmed(instance(in));
                     case OWN_SESSIONS -> ownSessions(in);
-                    case CLOCK_READING -> new ClockReading(millis(in));
+                    case CLOCK_READING -> new ClockReading(in.getLong(1, ClockReading.MILLIS_MAX));
                     case HEARTBEAT -> new Heartbeat(logId(in), ballot(in), instance(in));
-                    case ACCEPTOR_STATE -> acceptorState(in);
-                    case LEARNER_HI -> registerLearner(level, in);
-                    case LEARNER_OK -> new LearnerRegistered(logId(in), instance(in), instance(in), in.getBoolean());
-                    case LEARNER_DEL -> new DeregisterLearner();
-                    case REPEAT -> repeat(level, in);
+                    case ACCEPTOR_BEACON -> acceptorState(in);
+                    case REGISTER_LEARNER -> registerLearner(level, in);
+                    case LEARNER_REGISTERED ->
+                            new LearnerRegistered(logId(in), instance(in), instance(in), in.getBoolean());
+                    case DEREGISTER_LEARNER -> new DeregisterLearner();
+                    case RESEND_REQUEST -> repeat(level, in);
                     case REPROPOSE -> repropose(in);
                     case REPORT -> report(in);
                     case TRIM_REQUEST -> trimRequest(in);
@@ -118,12 +120,14 @@ final class MessageDecoder {
                     case FORM -> new Form(knownStorageId(in));
                     case FORM_REPLY -> new FormReply(knownStorageId(in), knownStorageId(in), logId(in));
                     case SUBMIT -> new Submit(logId(in), in.getLong(), in.getRest());
-                    case SUBMIT_REFUSED -> submitRefused(in);
+                    case SUBMIT_REFUSED ->
+                            new SubmitRefused(in.getLong(), Codes.read(Codes.SUBMIT_REFUSALS, in), leaderId(in));
                     case LEADER_HINT -> new LeaderHint(leaderId(in));
                     case FORWARD -> new Forward(logId(in), client(in), in.getLong(), batch(in, in.remaining()));
-                    case FORWARD_REFUSED -> forwardRefused(in);
-                    case ECHO -> new Challenge(in.getLong());
-                    case ECHO_REPLY -> new ChallengeResponse(in.getLong());
+                    case FORWARD_REFUSED -> new ForwardRefused(client(in), in.getLong(),
+                            Codes.read(Codes.SUBMIT_REFUSALS, in), leaderId(in));
+                    case CHALLENGE -> new Challenge(in.getLong());
+                    case CHALLENGE_RESPONSE -> new ChallengeResponse(in.getLong());
                     case LOCATE -> new Locate(knownLogId(in), first(in), sessionId(in), number(in));
                     case LOCATED -> located(in);
                     case LOCATE_KEY ->
@@ -131,7 +135,8 @@ final class MessageDecoder {
                     case KEY_LOCATED -> keyLocated(in);
                     case MEMBERSHIP -> membership(in);
                     case LOG_ENDED -> new LogEnded(knownLogId(in));
-                    case HAND_OVER -> handOver(in);
+                    case HAND_OVER -> new HandOver(Codes.read(Codes.STEPS, in), knownLogId(in), ballot(in),
+                            instance(in), in.getLong());
                     case LEAVING -> new Leaving();
                     case READ_INDEX_REQUEST -> new ReadIndexRequest(in.getLong(), knownLogId(in));
                     case READ_INDEX_RESPONSE ->
@@ -194,25 +199,10 @@ final class MessageDecoder {
         return new Accepted(ballot, instance, checksum, value, contents == Codes.ENVELOPES);
     }
 
-    private @Nullable AcceptRefused acceptRefused(WireReader in) {
-        Ballot ballot = ballot(in);
-        long instance = first(in);
-        AcceptRefused.Reason reason = Codes.acceptRefusedReason(in.getUnsignedByte());
-        in.require(reason != null);
-        return reason == null ? null : new AcceptRefused(ballot, instance, reason);
-    }
-
-    private @Nullable HandOver handOver(WireReader in) {
-        HandOver.Step step = Codes.step(in.getUnsignedByte());
-        in.require(step != null);
-        return step == null ? null : new HandOver(step, knownLogId(in), ballot(in), instance(in), in.getLong());
-    }
-
-    private @Nullable AcceptorBeacon acceptorState(WireReader in) {
+    private AcceptorBeacon acceptorState(WireReader in) {
         StorageId storageId = knownStorageId(in);
         LogId logId = logId(in);
-        AcceptorBeacon.Status status = Codes.status(in.getUnsignedByte());
-        in.require(status != null);
+        AcceptorBeacon.Status status = Codes.read(Codes.STATUSES, in);
         Ballot promised = ballotOrNone(in);
         Ballot leader = ballotOrNone(in);
         long leaderSilentMicros = notNegative(in);
@@ -221,20 +211,8 @@ final class MessageDecoder {
         long highestAccepted = instance(in);
         long storedInstances = notNegative(in);
         boolean nearlyFull = in.getBoolean();
-        return status == null
-                ? null
-                : new AcceptorBeacon(
-                        storageId,
-                        logId,
-                        status,
-                        promised,
-                        leader,
-                        leaderSilentMicros,
-                        trimPoint,
-                        watermark,
-                        highestAccepted,
-                        storedInstances,
-                        nearlyFull);
+        return new AcceptorBeacon(storageId, logId, status, promised, leader, leaderSilentMicros, trimPoint, watermark,
+                highestAccepted, storedInstances, nearlyFull);
     }
 
     /**
@@ -243,17 +221,14 @@ final class MessageDecoder {
      */
     private static ResendRequest repeat(int level, WireReader in) {
         long first = first(in);
-        long last = in.getLong();
-        in.require(last >= first);
+        long last = in.getLong(first, Long.MAX_VALUE);
         int contents = contents(level, in);
         return new ResendRequest(first, last, contents > 0, contents == Codes.ENVELOPES);
     }
 
     private static Repropose repropose(WireReader in) {
         long first = first(in);
-        long last = in.getLong();
-        in.require(last >= first);
-        return new Repropose(first, last);
+        return new Repropose(first, in.getLong(first, Long.MAX_VALUE));
     }
 
     private static Report report(WireReader in) {
@@ -303,23 +278,6 @@ final class MessageDecoder {
             held.add(instance(in));
         }
         return new TrimState(asked, trimPoint, excluded, held);
-    }
-
-    private @Nullable SubmitRefused submitRefused(WireReader in) {
-        long attempt = in.getLong();
-        SubmitRefused.Reason reason = Codes.submitRefusedReason(in.getUnsignedByte());
-        in.require(reason != null);
-        int leaderId = leaderId(in);
-        return reason == null ? null : new SubmitRefused(attempt, reason, leaderId);
-    }
-
-    private @Nullable ForwardRefused forwardRefused(WireReader in) {
-        long client = client(in);
-        long attempt = in.getLong();
-        SubmitRefused.Reason reason = Codes.submitRefusedReason(in.getUnsignedByte());
-        in.require(reason != null);
-        int leaderId = leaderId(in);
-        return reason == null ? null : new ForwardRefused(client, attempt, reason, leaderId);
     }
 
     private static Located located(WireReader in) {
@@ -390,9 +348,7 @@ final class MessageDecoder {
     }
 
     private static long number(WireReader in) {
-        long number = in.getLong();
-        in.require(number >= 1);
-        return number;
+        return in.getLong(1, Long.MAX_VALUE);
     }
 
     private Ballot ballot(WireReader in) {
@@ -448,27 +404,15 @@ final class MessageDecoder {
 
     /** Reads an instance number, which may be 0 for "no instance". */
     private static long instance(WireReader in) {
-        long instance = in.getLong();
-        in.require(instance >= 0 && instance <= ProtocolLimits.INSTANCE_MAX);
-        return instance;
-    }
-
-    private static long millis(WireReader in) {
-        long millis = in.getLong();
-        in.require(millis >= 1 && millis <= ClockReading.MILLIS_MAX);
-        return millis;
+        return in.getLong(0, ProtocolLimits.INSTANCE_MAX);
     }
 
     private static long first(WireReader in) {
-        long instance = in.getLong();
-        in.require(instance >= 1 && instance <= ProtocolLimits.INSTANCE_MAX);
-        return instance;
+        return in.getLong(1, ProtocolLimits.INSTANCE_MAX);
     }
 
     private static long notNegative(WireReader in) {
-        long x = in.getLong();
-        in.require(x >= 0);
-        return x;
+        return in.getLong(0, Long.MAX_VALUE);
     }
 
     private static LogId logId(WireReader in) {

@@ -1,8 +1,6 @@
 package io.synod.protocol.codec;
 
-import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.Digest;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
@@ -74,51 +72,33 @@ final class MessageEncoder {
     /** Gives the fields of a message's body to a writer. Their size must not depend on the level. */
     static void encode(Message message, int level, WireWriter out) {
         switch (message) {
-            case Prepare prepare -> {
-                ballot(prepare.ballot(), out);
-                out.putLong(prepare.from()).putLong(prepare.logId().value());
-            }
+            case Prepare prepare -> out.put(prepare.ballot()).putLong(prepare.from()).put(prepare.logId());
             case PromisePage promise -> promise(promise, out);
-            case Accept accept -> {
-                ballot(accept.ballot(), out);
-                out.putLong(accept.instance());
-                out.put(accept.value());
-            }
+            case Accept accept -> out.put(accept.ballot()).putLong(accept.instance()).put(accept.value());
             case Accepted accepted -> accepted(accepted, out);
-            case Preempted preempted -> {
-                ballot(preempted.refused(), out);
-                ballot(preempted.promised(), out);
-                out.putLong(preempted.instance());
-            }
-            case AcceptRefused refused -> {
-                ballot(refused.ballot(), out);
-                out.putLong(refused.instance()).put(Codes.of(refused.reason()));
-            }
+            case Preempted preempted ->
+                    out.put(preempted.refused()).put(preempted.promised()).putLong(preempted.instance());
+            case AcceptRefused refused -> out.put(refused.ballot()).putLong(refused.instance())
+                    .put(Codes.of(Codes.ACCEPT_REFUSALS, refused.reason()));
             case Trimmed trimmed -> out.putLong(trimmed.trimPoint());
             case OwnSessions own -> {
                 out.put((byte) own.sessions().size());
                 for (SessionId session : own.sessions()) {
-                    sessionId(session, out);
+                    out.put(session);
                 }
             }
             case ClockReading reading -> out.putLong(reading.millis());
-            case Heartbeat heartbeat -> {
-                out.putLong(heartbeat.logId().value());
-                ballot(heartbeat.ballot(), out);
-                out.putLong(heartbeat.watermark());
-            }
-            case HandOver handOver -> {
-                out.put(Codes.of(handOver.step())).putLong(handOver.logId().value());
-                ballot(handOver.ballot(), out);
-                out.putLong(handOver.watermark()).putLong(handOver.readyNanos());
-            }
+            case Heartbeat heartbeat ->
+                    out.put(heartbeat.logId()).put(heartbeat.ballot()).putLong(heartbeat.watermark());
+            case HandOver handOver -> out.put(Codes.of(Codes.STEPS, handOver.step())).put(handOver.logId())
+                    .put(handOver.ballot()).putLong(handOver.watermark()).putLong(handOver.readyNanos());
             case Leaving unused -> {}
             case AcceptorBeacon state -> acceptorState(state, out);
             case RegisterLearner hi ->
-                    out.putLong(hi.logId().value()).putLong(hi.delivered())
+                    out.put(hi.logId()).putLong(hi.delivered())
                             .put(wish(hi.values(), hi.envelopes(), level));
             case LearnerRegistered ok ->
-                    out.putLong(ok.logId().value())
+                    out.put(ok.logId())
                             .putLong(ok.trimPoint())
                             .putLong(ok.watermark())
                             .put(Codes.of(ok.values()));
@@ -129,99 +109,62 @@ final class MessageEncoder {
             case Repropose repropose -> out.putLong(repropose.first()).putLong(repropose.last());
             case Report report -> report(report, out);
             case TrimRequest request -> {
-                out.putLong(request.logId().value()).putLong(request.instance()).putLong(request.goneNanos());
+                out.put(request.logId()).putLong(request.instance()).putLong(request.goneNanos());
                 ids(request.excluded(), out);
             }
             case TrimState state -> trimState(state, out);
-            case Form form -> storageId(form.storageId(), out);
-            case FormReply reply -> {
-                storageId(reply.noted(), out);
-                storageId(reply.own(), out);
-                out.putLong(reply.logId().value());
-            }
-            case Submit submit -> {
-                out.putLong(submit.logId().value()).putLong(submit.attempt());
-                out.put(submit.entries());
-            }
+            case Form form -> out.put(form.storageId());
+            case FormReply reply -> out.put(reply.noted()).put(reply.own()).put(reply.logId());
+            case Submit submit -> out.put(submit.logId()).putLong(submit.attempt()).put(submit.entries());
             case SubmitRefused refused ->
-                    out.putLong(refused.attempt()).put(Codes.of(refused.reason())).putInt(refused.leaderId());
+                    out.putLong(refused.attempt()).put(Codes.of(Codes.SUBMIT_REFUSALS, refused.reason()))
+                            .putInt(refused.leaderId());
             case LeaderHint hint -> out.putInt(hint.leaderId());
-            case Forward forward -> {
-                out.putLong(forward.logId().value()).putLong(forward.client()).putLong(forward.attempt());
-                out.put(forward.entries());
-            }
+            case Forward forward -> out.put(forward.logId()).putLong(forward.client()).putLong(forward.attempt())
+                    .put(forward.entries());
             case ForwardRefused refused ->
                     out.putLong(refused.client())
                             .putLong(refused.attempt())
-                            .put(Codes.of(refused.reason()))
+                            .put(Codes.of(Codes.SUBMIT_REFUSALS, refused.reason()))
                             .putInt(refused.leaderId());
             case Challenge echo -> out.putLong(echo.token());
             case ChallengeResponse reply -> out.putLong(reply.token());
-            case Locate locate -> {
-                out.putLong(locate.logId().value()).putLong(locate.instance());
-                sessionId(locate.session(), out);
-                out.putLong(locate.number());
-            }
-            case Located located -> {
-                out.putLong(located.instance());
-                sessionId(located.session(), out);
-                out.putLong(located.number()).putInt(located.index());
-            }
-            case LocateKey locate -> {
-                out.putLong(locate.logId().value()).putLong(locate.instance());
-                sessionId(locate.session(), out);
-                out.putLong(locate.number());
-                digest(locate.key(), out);
-            }
-            case KeyLocated located -> {
-                out.putLong(located.instance());
-                sessionId(located.session(), out);
-                out.putLong(located.number()).putLong(located.deliveredAt()).putInt(located.index());
-                digest(located.value(), out);
-            }
+            case Locate locate ->
+                    out.put(locate.logId()).putLong(locate.instance()).put(locate.session()).putLong(locate.number());
+            case Located located -> out.putLong(located.instance()).put(located.session()).putLong(located.number())
+                    .putInt(located.index());
+            case LocateKey locate -> out.put(locate.logId()).putLong(locate.instance()).put(locate.session())
+                    .putLong(locate.number()).put(locate.key());
+            case KeyLocated located -> out.putLong(located.instance()).put(located.session()).putLong(located.number())
+                    .putLong(located.deliveredAt()).putInt(located.index()).put(located.value());
             case MembershipUpdate update -> out.put(Bytes.wrap(MembershipBytes.of(update.memberships())));
-            case LogEnded ended -> out.putLong(ended.log().value());
-            case ReadIndexRequest question -> out.putLong(question.number()).putLong(question.logId().value());
-            case ReadIndexResponse response -> {
-                out.putLong(response.number()).putLong(response.logId().value());
-                storageId(response.storageId(), out);
-                out.putLong(response.highest());
-            }
+            case LogEnded ended -> out.put(ended.log());
+            case ReadIndexRequest question -> out.putLong(question.number()).put(question.logId());
+            case ReadIndexResponse response -> out.putLong(response.number()).put(response.logId())
+                    .put(response.storageId()).putLong(response.highest());
             case RetentionRequest request ->
-                    out.putLong(request.logId().value()).putLong(request.delivered()).put(request.change().body());
+                    out.put(request.logId()).putLong(request.delivered()).put(request.change().body());
             case EraseRequest request -> {
                 LogPosition before = request.erasure().before();
-                out.putLong(request.logId().value()).putLong(request.delivered());
+                out.put(request.logId()).putLong(request.delivered());
                 out.putLong(before.instance()).putInt(before.index());
                 out.put(request.erasure().stream());
             }
-            case PurgeRequest request -> out.putLong(request.logId().value()).putLong(request.instance());
-            case Purged purged -> {
-                out.putLong(purged.logId().value());
-                storageId(purged.storageId(), out);
-                out.putLong(purged.through());
-            }
-            case ErasureQuestion question -> out.putLong(question.logId().value());
-            case ErasureAnswer answer -> out.putLong(answer.logId().value()).putLong(answer.through());
+            case PurgeRequest request -> out.put(request.logId()).putLong(request.instance());
+            case Purged purged -> out.put(purged.logId()).put(purged.storageId()).putLong(purged.through());
+            case ErasureQuestion question -> out.put(question.logId());
+            case ErasureAnswer answer -> out.put(answer.logId()).putLong(answer.through());
         }
     }
 
-    private static void digest(Digest digest, WireWriter out) {
-        out.putLong(digest.high()).putLong(digest.low());
-    }
-
-    private static void sessionId(SessionId session, WireWriter out) {
-        out.putLong(session.instance()).putInt(session.ordinal());
-    }
-
     private static void promise(PromisePage promise, WireWriter out) {
-        ballot(promise.ballot(), out);
-        out.putLong(promise.from())
+        out.put(promise.ballot())
+                .putLong(promise.from())
                 .putLong(promise.through())
                 .putLong(promise.trimPoint())
                 .putLong(promise.watermark())
-                .putLong(promise.logId().value());
-        storageId(promise.storageId(), out);
+                .put(promise.logId())
+                .put(promise.storageId());
         storageIds(promise.storageIds(), out);
         List<AcceptedEntry> entries = promise.entries();
         out.putInt(entries.size());
@@ -231,15 +174,12 @@ final class MessageEncoder {
     }
 
     static void entry(AcceptedEntry entry, WireWriter out) {
-        out.putLong(entry.instance());
-        ballot(entry.ballot(), out);
-        out.putInt(entry.value().length()).put(entry.value());
+        out.putLong(entry.instance()).put(entry.ballot()).putInt(entry.value().length()).put(entry.value());
     }
 
     private static void accepted(Accepted accepted, WireWriter out) {
         Bytes value = accepted.value();
-        ballot(accepted.ballot(), out);
-        out.putLong(accepted.instance()).putLong(accepted.checksum())
+        out.put(accepted.ballot()).putLong(accepted.instance()).putLong(accepted.checksum())
                 .put(accepted.envelopes() ? Codes.ENVELOPES : Codes.of(value != null));
         if (value != null) {
             out.put(value);
@@ -256,10 +196,8 @@ final class MessageEncoder {
     }
 
     private static void acceptorState(AcceptorBeacon state, WireWriter out) {
-        storageId(state.storageId(), out);
-        out.putLong(state.logId().value()).put(Codes.of(state.status()));
-        ballot(state.promised(), out);
-        ballot(state.leader(), out);
+        out.put(state.storageId()).put(state.logId()).put(Codes.of(Codes.STATUSES, state.status()));
+        out.put(state.promised()).put(state.leader());
         out.putLong(state.leaderSilentMicros())
                 .putLong(state.trimPoint())
                 .putLong(state.watermark())
@@ -269,9 +207,8 @@ final class MessageEncoder {
     }
 
     private static void report(Report report, WireWriter out) {
-        storageId(report.storageId(), out);
         List<PrefixHash> hashes = report.hashes();
-        out.putLong(report.logId().value()).putLong(report.held()).put((byte) hashes.size());
+        out.put(report.storageId()).put(report.logId()).putLong(report.held()).put((byte) hashes.size());
         for (int i = 0; i < hashes.size(); i++) {
             out.putLong(hashes.get(i).instance()).putLong(hashes.get(i).hash());
         }
@@ -294,18 +231,10 @@ final class MessageEncoder {
         }
     }
 
-    private static void ballot(Ballot ballot, WireWriter out) {
-        out.putLong(ballot.round()).putInt(ballot.proposerId()).putLong(ballot.incarnation());
-    }
-
     private static void storageIds(List<StorageId> ids, WireWriter out) {
         out.put((byte) ids.size());
         for (int i = 0; i < ids.size(); i++) {
-            storageId(ids.get(i), out);
+            out.put(ids.get(i));
         }
-    }
-
-    private static void storageId(StorageId id, WireWriter out) {
-        out.putLong(id.generation()).putLong(id.random());
     }
 }

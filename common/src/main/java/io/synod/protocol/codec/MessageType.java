@@ -46,6 +46,9 @@ import io.synod.protocol.message.SubmitRefused;
 import io.synod.protocol.message.TrimRequest;
 import io.synod.protocol.message.TrimState;
 import io.synod.protocol.message.Trimmed;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,11 +64,11 @@ public enum MessageType {
     ACCEPT_REFUSED(6, AcceptRefused.class),
     TRIMMED(7, Trimmed.class),
     HEARTBEAT(8, Heartbeat.class),
-    ACCEPTOR_STATE(9, AcceptorBeacon.class),
-    LEARNER_HI(10, RegisterLearner.class),
-    LEARNER_OK(11, LearnerRegistered.class),
-    LEARNER_DEL(12, DeregisterLearner.class),
-    REPEAT(13, ResendRequest.class),
+    ACCEPTOR_BEACON(9, AcceptorBeacon.class),
+    REGISTER_LEARNER(10, RegisterLearner.class),
+    LEARNER_REGISTERED(11, LearnerRegistered.class),
+    DEREGISTER_LEARNER(12, DeregisterLearner.class),
+    RESEND_REQUEST(13, ResendRequest.class),
     REPROPOSE(14, Repropose.class),
     REPORT(15, Report.class),
     TRIM_REQUEST(16, TrimRequest.class),
@@ -77,8 +80,8 @@ public enum MessageType {
     LEADER_HINT(22, LeaderHint.class),
     FORWARD(23, Forward.class),
     FORWARD_REFUSED(24, ForwardRefused.class),
-    ECHO(25, Challenge.class),
-    ECHO_REPLY(26, ChallengeResponse.class),
+    CHALLENGE(25, Challenge.class),
+    CHALLENGE_RESPONSE(26, ChallengeResponse.class),
     LOCATE(27, Locate.class),
     LOCATED(28, Located.class),
     OWN_SESSIONS(30, OwnSessions.class),
@@ -105,10 +108,12 @@ public enum MessageType {
     private static final int RETIRED_LAST = 31;
 
     private static final @Nullable MessageType[] BY_CODE = new @Nullable MessageType[128];
+    private static final Map<Class<?>, MessageType> BY_CLASS = new LinkedHashMap<>();
 
     static {
         for (MessageType type : values()) {
             BY_CODE[type.code] = type;
+            BY_CLASS.put(type.messageClass, type);
         }
     }
 
@@ -147,55 +152,10 @@ public enum MessageType {
      * which level other nodes speak.
      */
     boolean isOfEveryLevel() {
-        return this == ECHO || this == ECHO_REPLY;
+        return this == CHALLENGE || this == CHALLENGE_RESPONSE;
     }
 
     public static MessageType of(Message message) {
-        return switch (message) {
-            case Prepare unused -> PREPARE;
-            case PromisePage unused -> PROMISE;
-            case Accept unused -> ACCEPT;
-            case Accepted unused -> ACCEPTED;
-            case Preempted unused -> PREEMPTED;
-            case AcceptRefused unused -> ACCEPT_REFUSED;
-            case Trimmed unused -> TRIMMED;
-            case Heartbeat unused -> HEARTBEAT;
-            case AcceptorBeacon unused -> ACCEPTOR_STATE;
-            case RegisterLearner unused -> LEARNER_HI;
-            case LearnerRegistered unused -> LEARNER_OK;
-            case DeregisterLearner unused -> LEARNER_DEL;
-            case ResendRequest unused -> REPEAT;
-            case Repropose unused -> REPROPOSE;
-            case Report unused -> REPORT;
-            case TrimRequest unused -> TRIM_REQUEST;
-            case TrimState unused -> TRIM_STATE;
-            case Form unused -> FORM;
-            case FormReply unused -> FORM_REPLY;
-            case Submit unused -> SUBMIT;
-            case SubmitRefused unused -> SUBMIT_REFUSED;
-            case LeaderHint unused -> LEADER_HINT;
-            case Forward unused -> FORWARD;
-            case ForwardRefused unused -> FORWARD_REFUSED;
-            case Challenge unused -> ECHO;
-            case ChallengeResponse unused -> ECHO_REPLY;
-            case Locate unused -> LOCATE;
-            case Located unused -> LOCATED;
-            case OwnSessions unused -> OWN_SESSIONS;
-            case ClockReading unused -> CLOCK_READING;
-            case LocateKey unused -> LOCATE_KEY;
-            case KeyLocated unused -> KEY_LOCATED;
-            case LogEnded unused -> LOG_ENDED;
-            case HandOver unused -> HAND_OVER;
-            case Leaving unused -> LEAVING;
-            case MembershipUpdate unused -> MEMBERSHIP;
-            case ReadIndexRequest unused -> READ_INDEX_REQUEST;
-            case ReadIndexResponse unused -> READ_INDEX_RESPONSE;
-            case EraseRequest unused -> ERASE_REQUEST;
-            case PurgeRequest unused -> PURGE_REQUEST;
-            case Purged unused -> PURGED;
-            case ErasureQuestion unused -> ERASURE_QUESTION;
-            case ErasureAnswer unused -> ERASURE_ANSWER;
-            case RetentionRequest unused -> RETENTION_REQUEST;
-        };
+        return Objects.requireNonNull(BY_CLASS.get(message.getClass()));
     }
 }

@@ -3,7 +3,6 @@ package io.synod.protocol.codec;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
-import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -100,19 +99,10 @@ public final class Reassembler {
 
     /** Adds a fragment that came from {@code sender} and that {@link DatagramReader} has validated. */
     public Outcome add(DatagramReader datagram, int fragment, NodeId sender, long nowNanos) {
-        return add(
-                sender,
-                datagram.fragmentHash(fragment),
-                datagram.fragmentMessageBytes(fragment),
-                datagram.fragmentChunkBytes(fragment),
-                datagram.fragmentIndex(fragment),
-                datagram.buffer(),
-                datagram.fragmentBytesAt(fragment),
-                nowNanos);
-    }
-
-    private Outcome add(
-            NodeId sender, long hash, int length, int chunkBytes, int index, ByteBuffer source, int at, long nowNanos) {
+        long hash = datagram.fragmentHash(fragment);
+        int length = datagram.fragmentMessageBytes(fragment);
+        int chunkBytes = datagram.fragmentChunkBytes(fragment);
+        int index = datagram.fragmentIndex(fragment);
         Key key = new Key(isClient(sender) ? sender : null, hash, length, chunkBytes);
         Partial partial = partials.get(key);
         if (partial == null) {
@@ -128,7 +118,8 @@ public final class Reassembler {
             return Outcome.INCOMPLETE;
         }
         int from = index * chunkBytes;
-        source.get(at, partial.bytes, from, Math.min(chunkBytes, length - from));
+        datagram.buffer().get(datagram.fragmentBytesAt(fragment), partial.bytes, from,
+                Math.min(chunkBytes, length - from));
         partial.present.set(index);
         if (--partial.missing > 0) {
             return Outcome.INCOMPLETE;

@@ -94,6 +94,12 @@ final class WireReader {
         return x;
     }
 
+    long getLong(long min, long max) {
+        long x = getLong();
+        require(x >= min && x <= max);
+        return x;
+    }
+
     boolean getBoolean() {
         int code = getUnsignedByte();
         require(code <= 1);

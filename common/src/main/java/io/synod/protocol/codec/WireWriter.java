@@ -1,6 +1,11 @@
 package io.synod.protocol.codec;
 
+import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
+import io.synod.protocol.LogId;
+import io.synod.protocol.SessionId;
+import io.synod.protocol.StorageId;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,5 +66,25 @@ final class WireWriter {
             value.writeTo(out);
         }
         return this;
+    }
+
+    WireWriter put(Ballot ballot) {
+        return putLong(ballot.round()).putInt(ballot.proposerId()).putLong(ballot.incarnation());
+    }
+
+    WireWriter put(LogId log) {
+        return putLong(log.value());
+    }
+
+    WireWriter put(StorageId id) {
+        return putLong(id.generation()).putLong(id.random());
+    }
+
+    WireWriter put(SessionId session) {
+        return putLong(session.instance()).putInt(session.ordinal());
+    }
+
+    WireWriter put(Digest digest) {
+        return putLong(digest.high()).putLong(digest.low());
     }
 }

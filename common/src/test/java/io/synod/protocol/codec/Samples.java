@@ -100,11 +100,11 @@ final class Samples {
                     Stream.generate(this::sessionId).limit(random.nextInt(OwnSessions.SESSIONS_MAX + 1)).toList());
             case CLOCK_READING -> new ClockReading(1 + instance() % ClockReading.MILLIS_MAX);
             case HEARTBEAT -> new Heartbeat(logId(), ballot(), instance());
-            case ACCEPTOR_STATE -> acceptorState();
-            case LEARNER_HI -> new RegisterLearner(logId(), instance(), random.nextBoolean());
-            case LEARNER_OK -> new LearnerRegistered(logId(), instance(), instance(), random.nextBoolean());
-            case LEARNER_DEL -> new DeregisterLearner();
-            case REPEAT -> repeat();
+            case ACCEPTOR_BEACON -> acceptorState();
+            case REGISTER_LEARNER -> new RegisterLearner(logId(), instance(), random.nextBoolean(), false);
+            case LEARNER_REGISTERED -> new LearnerRegistered(logId(), instance(), instance(), random.nextBoolean());
+            case DEREGISTER_LEARNER -> new DeregisterLearner();
+            case RESEND_REQUEST -> repeat();
             case REPROPOSE -> repropose();
             case REPORT -> report();
             case TRIM_REQUEST -> new TrimRequest(logId(),
@@ -123,8 +123,8 @@ final class Samples {
                             random.nextLong(),
                             oneOf(SubmitRefused.Reason.values()),
                             leaderId());
-            case ECHO -> new Challenge(random.nextLong());
-            case ECHO_REPLY -> new ChallengeResponse(random.nextLong());
+            case CHALLENGE -> new Challenge(random.nextLong());
+            case CHALLENGE_RESPONSE -> new ChallengeResponse(random.nextLong());
             case LOCATE -> new Locate(new LogId(random.nextLong() | 1), first(), sessionId(), number());
             case LOCATED -> new Located(first(), sessionId(), number(), random.nextInt(5) - 1);
             case LOCATE_KEY ->
@@ -158,7 +158,7 @@ final class Samples {
         List<Member> learners = List.of(new Member(7, StorageId.UNKNOWN, "10.0.0.8:7807", "löwe.example:8807"));
         Membership second = new Membership(2, Levels.OLDEST, false, new Quorums(3, 1, 3), 1, first.acceptors(),
                 List.of(new Member(3, StorageId.UNKNOWN, "10.0.0.8:7803", "")), learners);
-        Memberships memberships = Memberships.formed(first);
+        Memberships memberships = Memberships.formed(first, null);
         return random.nextBoolean() ? memberships
                 : memberships.decided(second, Memberships.ALPHA,
                         Math.min(first(), ProtocolLimits.INSTANCE_MAX - Memberships.ALPHA));
@@ -211,7 +211,7 @@ final class Samples {
 
     private ResendRequest repeat() {
         long first = first();
-        return new ResendRequest(first, random.nextBoolean() ? first : Long.MAX_VALUE, random.nextBoolean());
+        return new ResendRequest(first, random.nextBoolean() ? first : Long.MAX_VALUE, random.nextBoolean(), false);
     }
 
     private Repropose repropose() {
