@@ -1,5 +1,6 @@
 package io.synod.udp;
 
+import io.synod.udp.UdpCounters.Traffic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -17,6 +18,7 @@ import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,8 @@ public final class UdpEndpoint implements AutoCloseable {
     private final UdpSettings settings;
     private final LongSupplier nanoClock;
     private final UdpCounters counters = new UdpCounters();
+    /** The datagrams that the system dropped at sockets for single sources which have been closed since. */
+    private final LongAdder sourceSocketDrops = new LongAdder();
     private volatile @Nullable InetSocketAddress boundTo;
     private volatile @Nullable Socket socket;
     private final AtomicLong drops = new AtomicLong();
@@ -93,7 +97,7 @@ public final class UdpEndpoint implements AutoCloseable {
             InetSocketAddress local = (InetSocketAddress) channel.getLocalAddress();
             SourceSockets sourceSockets =
                     new SourceSockets(channel, selector, family, local, settings.receiveBufferBytes(),
-                            counters.sourceSocketDrops);
+                            sourceSocketDrops);
             boundTo = local;
             socket = new Socket(channel, selector, key, local, channel.getOption(StandardSocketOptions.SO_RCVBUF),
                     channel.getOption(StandardSocketOptions.SO_SNDBUF),
@@ -173,7 +177,7 @@ public final class UdpEndpoint implements AutoCloseable {
         }
         // While a per-source socket is being closed, that socket's drops may be missing from the sum for a moment. A
         // counter must never fall, so the highest sum so far is returned.
-        return OptionalLong.of(drops.accumulateAndGet(open.getAsLong() + counters.sourceSocketDrops.sum(), Math::max));
+        return OptionalLong.of(drops.accumulateAndGet(open.getAsLong() + sourceSocketDrops.sum(), Math::max));
     }
 
     /** Returns how many sources have a socket of their own; 0 while there is no flood. */
@@ -203,9 +207,9 @@ public final class UdpEndpoint implements AutoCloseable {
             countReceiveError(e);
         }
         if (!batch.isEmpty()) {
-            counters.received.add(batch.size());
-            counters.receivedBytes.add(batch.bytes());
-            counters.receivedBatches.increment();
+            counters.add(Traffic.RECEIVED, batch.size());
+            counters.add(Traffic.RECEIVED_BYTES, batch.bytes());
+            counters.add(Traffic.RECEIVED_BATCHES, 1);
         }
         return batch.size();
     }
@@ -222,7 +226,7 @@ public final class UdpEndpoint implements AutoCloseable {
                     return true;
                 }
                 if (oversize > 0) {
-                    counters.oversize.add(oversize);
+                    counters.add(Traffic.OVERSIZE, oversize);
                 }
             } catch (ClosedChannelException e) {
                 throw e;
@@ -239,7 +243,7 @@ public final class UdpEndpoint implements AutoCloseable {
     }
 
     private void countReceiveError(IOException e) {
-        counters.receiveErrors.increment();
+        counters.add(Traffic.RECEIVE_ERRORS, 1);
         lastError = "receive: " + e.getMessage();
     }
 
@@ -251,13 +255,13 @@ public final class UdpEndpoint implements AutoCloseable {
         FloodGuard guard = require().guard;
         try {
             if (guard.judged(batch)) {
-                counters.floods.increment();
+                counters.add(Traffic.FLOODS, 1);
             }
         } catch (ClosedChannelException e) {
             throw e;
         } catch (IOException e) {
             lastError = "a socket for one source: " + e.getMessage();
-            counters.sourceSocketFailures.increment();
+            counters.add(Traffic.SOURCE_SOCKET_FAILURES, 1);
             guard.giveUp();
         }
     }
@@ -278,7 +282,7 @@ public final class UdpEndpoint implements AutoCloseable {
                 int together = s.offload.send(batch, i);
                 if (together == 0 && s.channel.send(batch.payload(i), batch.address(i)) < batch.length(i)
                         && !sendWhenWritable(s, batch, i)) {
-                    counters.sendDropped.add(n - i);
+                    counters.add(Traffic.SEND_DROPPED, n - i);
                     break;
                 }
                 count = Math.max(1, together);
@@ -287,18 +291,18 @@ public final class UdpEndpoint implements AutoCloseable {
             } catch (ClosedChannelException e) {
                 throw new UncheckedIOException("the UDP endpoint for " + settings.bind() + " was closed", e);
             } catch (IOException e) {
-                counters.sendErrors.increment();
+                counters.add(Traffic.SEND_ERRORS, 1);
                 lastError = "send to " + batch.address(i) + ": " + e.getMessage();
             } catch (UnsupportedAddressTypeException e) {
-                counters.sendErrors.increment();
+                counters.add(Traffic.SEND_ERRORS, 1);
                 lastError = "send to " + batch.address(i) + ": a socket that is bound to an IPv4 address cannot reach"
                         + " an IPv6 address";
             }
             i += count;
         }
-        counters.sent.add(sent);
-        counters.sentBytes.add(bytes);
-        counters.sentBatches.increment();
+        counters.add(Traffic.SENT, sent);
+        counters.add(Traffic.SENT_BYTES, bytes);
+        counters.add(Traffic.SENT_BATCHES, 1);
     }
 
     private boolean sendWhenWritable(Socket s, DatagramBatch batch, int index) throws IOException {

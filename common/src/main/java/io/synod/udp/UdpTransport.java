@@ -4,10 +4,10 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.membership.Memberships;
 import io.synod.runtime.transport.DatagramHandler;
 import io.synod.runtime.transport.Transport;
+import io.synod.udp.UdpCounters.Traffic;
 import io.synod.udp.address.PeerAddress;
 import io.synod.udp.address.PeerDirectory;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -58,9 +58,9 @@ public class UdpTransport implements Transport {
 
     @Override
     public void send(NodeId to, @Nullable SocketAddress learned, ByteBuffer datagram) {
-        SocketAddress address = learned == null ? address(to) : learned;
+        SocketAddress address = learned == null ? peers.address(to) : learned;
         if (address == null) {
-            endpoint.counters().unresolved.increment();
+            endpoint.counters().add(Traffic.UNRESOLVED, 1);
             return;
         }
         if (!outgoing.add(datagram, address)) {
@@ -102,10 +102,6 @@ public class UdpTransport implements Transport {
         } else {
             peers.put(node, PeerAddress.parse(address));
         }
-    }
-
-    private @Nullable InetSocketAddress address(NodeId to) {
-        return peers.address(to);
     }
 
     @Override

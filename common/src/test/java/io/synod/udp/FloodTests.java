@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.udp.UdpCounters.Traffic;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -69,7 +70,7 @@ class FloodTests {
         send(member, 1);
         awaitActedOn(member, 1);
         assertThat(endpoint.sourceSockets()).isEqualTo(1);
-        assertThat(endpoint.counters().floods()).isEqualTo(1);
+        assertThat(endpoint.counters().get(Traffic.FLOODS)).isEqualTo(1);
 
         limit();
         send(hostile, FLOOD);
@@ -195,12 +196,12 @@ class FloodTests {
         send(member, 1);
         judge();
         assertThat(endpoint.sourceSockets()).isEqualTo(1);
-        assertThat(endpoint.counters().sourceSocketFailures()).isZero();
+        assertThat(endpoint.counters().get(Traffic.SOURCE_SOCKET_FAILURES)).isZero();
 
         now += SourceSockets.UNUSED_NANOS + 1;
         awaitActedOn(member, 2);
         assertThat(endpoint.sourceSockets()).isZero();
-        assertThat(endpoint.counters().sourceSocketFailures()).isEqualTo(1);
+        assertThat(endpoint.counters().get(Traffic.SOURCE_SOCKET_FAILURES)).isEqualTo(1);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.synod.udp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.udp.UdpCounters.Traffic;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -92,7 +93,7 @@ class OffloadTests {
 
         requireAllArrive(sender, open("127.0.0.1", receiverOffloads));
 
-        assertThat(sender.counters().sent()).isEqualTo(datagrams().size());
+        assertThat(sender.counters().get(Traffic.SENT)).isEqualTo(datagrams().size());
         assertThat(sender.offloads()).isEqualTo(senderOffloads);
     }
 

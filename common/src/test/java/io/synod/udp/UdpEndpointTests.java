@@ -3,6 +3,7 @@ package io.synod.udp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.udp.UdpCounters.Traffic;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -47,10 +48,10 @@ class UdpEndpointTests {
 
         List<String> received = receive(b, 100);
         assertThat(received).hasSize(100).startsWith("datagram 0", "datagram 1").endsWith("datagram 99");
-        assertThat(b.counters().received()).isEqualTo(100);
-        assertThat(b.counters().receivedBatches()).isLessThan(100);
-        assertThat(a.counters().sent()).isEqualTo(100);
-        assertThat(a.counters().sentBatches()).isEqualTo(1);
+        assertThat(b.counters().get(Traffic.RECEIVED)).isEqualTo(100);
+        assertThat(b.counters().get(Traffic.RECEIVED_BATCHES)).isLessThan(100);
+        assertThat(a.counters().get(Traffic.SENT)).isEqualTo(100);
+        assertThat(a.counters().get(Traffic.SENT_BATCHES)).isEqualTo(1);
     }
 
     /** A service whose node stops while it starts still says where it was. */
@@ -76,7 +77,7 @@ class UdpEndpointTests {
         batch.add(bytes("after"), b.localAddress());
         a.send(batch);
         assertThat(receive(b, 1)).containsExactly("after");
-        assertThat(b.counters().oversize()).isEqualTo(1);
+        assertThat(b.counters().get(Traffic.OVERSIZE)).isEqualTo(1);
     }
 
     @Test
@@ -85,7 +86,7 @@ class UdpEndpointTests {
         DatagramBatch batch = settings.newBatch();
         awaitDatagrams(a, batch);
         assertThat(batch.payload(0).remaining()).isEqualTo(65_507);
-        assertThat(a.counters().oversize()).isZero();
+        assertThat(a.counters().get(Traffic.OVERSIZE)).isZero();
     }
 
     @Test
@@ -107,7 +108,7 @@ class UdpEndpointTests {
         batch.add(bytes("lost"), new InetSocketAddress("::1", b.localAddress().getPort()));
         batch.add(bytes("after"), b.localAddress());
         a.send(batch);
-        assertThat(a.counters().sendErrors()).isEqualTo(1);
+        assertThat(a.counters().get(Traffic.SEND_ERRORS)).isEqualTo(1);
         assertThat(a.lastError()).contains("cannot reach an IPv6 address");
         assertThat(receive(b, 1)).containsExactly("after");
     }
@@ -118,7 +119,7 @@ class UdpEndpointTests {
         batch.add(ByteBuffer.allocate(65_508), b.localAddress());
         batch.add(bytes("after"), b.localAddress());
         a.send(batch);
-        assertThat(a.counters().sendErrors()).isEqualTo(1);
+        assertThat(a.counters().get(Traffic.SEND_ERRORS)).isEqualTo(1);
         assertThat(a.lastError()).contains("send to");
         assertThat(receive(b, 1)).containsExactly("after");
     }

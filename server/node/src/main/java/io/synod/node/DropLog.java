@@ -4,6 +4,7 @@ import io.synod.logging.Logger;
 import io.synod.protocol.codec.RejectReason;
 import io.synod.runtime.Node;
 import io.synod.runtime.thread.PeriodicTask;
+import io.synod.udp.UdpCounters.Traffic;
 import io.synod.udp.UdpEndpoint;
 import java.time.Duration;
 import java.util.Map;
@@ -50,17 +51,17 @@ final class DropLog implements AutoCloseable {
         for (RejectReason reason : RejectReason.values()) {
             tell(reason.tag(), node.counters().rejected(reason), nowNanos, more -> rejected(reason, more));
         }
-        tell("flood", endpoint.counters().floods(), nowNanos, more -> log.warn(
+        tell("flood", endpoint.counters().get(Traffic.FLOODS), nowNanos, more -> log.warn(
                 "{} floods of refused datagrams began since the last such line. During "
                         + "a flood, the node reads from unknown senders for only a fiftieth of "
                         + "the time, and gives known senders sockets of their own",
                 more));
-        tell("sockets", endpoint.counters().sourceSocketFailures(), nowNanos, more -> log.warn(
+        tell("sockets", endpoint.counters().get(Traffic.SOURCE_SOCKET_FAILURES), nowNanos, more -> log.warn(
                 "During a flood, known senders could not have sockets of their "
                         + "own ({} times since the last such line): their datagrams"
                         + " may be lost in the flood ({})",
                 more, endpoint.lastError()));
-        tell("send", endpoint.counters().sendErrors(), nowNanos, more -> log.warn(
+        tell("send", endpoint.counters().get(Traffic.SEND_ERRORS), nowNanos, more -> log.warn(
                 "{} datagrams could not be sent since the last such line ({})", more, endpoint.lastError()));
         tell("system", endpoint.kernelDrops().orElse(0), nowNanos, more -> log.warn(
                 "The system dropped {} datagrams since the last such line: its receive buffer was full", more));

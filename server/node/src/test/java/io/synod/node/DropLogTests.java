@@ -10,6 +10,7 @@ import io.synod.protocol.NodeType;
 import io.synod.runtime.Node;
 import io.synod.runtime.setup.NodeCounters;
 import io.synod.udp.UdpCounters;
+import io.synod.udp.UdpCounters.Traffic;
 import io.synod.udp.UdpEndpoint;
 import io.synod.udp.address.PeerAddress;
 import java.net.InetSocketAddress;
@@ -35,7 +36,7 @@ class DropLogTests {
         try (DropLog drops = new DropLog(node, endpoint)) {
             drops.look(0);
             assertThat(logged.text()).doesNotContain("sockets of their own");
-            when(counters.sourceSocketFailures()).thenReturn(2L);
+            when(counters.get(Traffic.SOURCE_SOCKET_FAILURES)).thenReturn(2L);
             drops.look(DropLog.LINE_NANOS);
             assertThat(logged.text()).contains("WARN", "could not have sockets of their own (2 times",
                     "(Address already in use)");
@@ -49,7 +50,7 @@ class DropLogTests {
             NodeId peer = NodeId.of(NodeType.ACCEPTOR, 0);
             int port = server.transport().endpoint().localAddress().getPort();
             server.transport().peers().put(peer, new PeerAddress("::1", port));
-            await().until(() -> server.transport().endpoint().counters().sendErrors() > 0);
+            await().until(() -> server.transport().endpoint().counters().get(Traffic.SEND_ERRORS) > 0);
             drops.look(System.nanoTime());
             assertThat(logged.text()).contains("could not be sent", "cannot reach an IPv6 address");
             assertThat(server.loop().failure()).isNull();

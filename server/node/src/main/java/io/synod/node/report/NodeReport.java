@@ -30,6 +30,7 @@ import io.synod.protocol.seal.SealKey;
 import io.synod.runtime.Node;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.setup.NodeCounters.Count;
+import io.synod.udp.UdpCounters.Traffic;
 import io.synod.udp.UdpEndpoint;
 import io.synod.udp.address.PeerDirectory;
 import java.util.LinkedHashMap;
@@ -147,9 +148,10 @@ public final class NodeReport {
         var drops = endpoint.kernelDrops();
         return new TransportInfo(endpoint.isOpen() ? endpoint.localAddress().toString() : null,
                 description.datagramBytesMax(), endpoint.receiveBufferBytesGranted(),
-                endpoint.sendBufferBytesGranted(), counters.received(), counters.sent(),
-                drops.isPresent() ? drops.getAsLong() : null, endpoint.sourceSockets(), counters.oversize(),
-                counters.sendDropped(), counters.sendErrors(), counters.unresolved(), endpoint.lastError(), rejected,
+                endpoint.sendBufferBytesGranted(), counters.get(Traffic.RECEIVED), counters.get(Traffic.SENT),
+                drops.isPresent() ? drops.getAsLong() : null, endpoint.sourceSockets(), counters.get(Traffic.OVERSIZE),
+                counters.get(Traffic.SEND_DROPPED), counters.get(Traffic.SEND_ERRORS), counters.get(Traffic.UNRESOLVED),
+                endpoint.lastError(), rejected,
                 keyInfo(), endpoint.path());
     }
 

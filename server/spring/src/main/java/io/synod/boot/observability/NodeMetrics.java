@@ -10,9 +10,10 @@ import io.synod.protocol.membership.Membership;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.setup.NodeCounters;
 import io.synod.runtime.setup.NodeCounters.Count;
-import io.synod.udp.UdpCounters;
+import io.synod.udp.UdpCounters.Traffic;
 import io.synod.udp.UdpEndpoint;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -25,13 +26,12 @@ public record NodeMetrics(NodeCore core, UdpEndpoint endpoint) implements MeterB
     public void bindTo(MeterRegistry registry) {
         Meters meters = new Meters(registry);
         bindDatagrams(meters);
-        UdpCounters udp = endpoint.counters();
-        meters.counter("paxos.transport.bytes", udp::receivedBytes, "direction", "in");
-        meters.counter("paxos.transport.bytes", udp::sentBytes, "direction", "out");
-        meters.counter("paxos.transport.batches", udp::receivedBatches, "direction", "in");
-        meters.counter("paxos.transport.batches", udp::sentBatches, "direction", "out");
+        meters.counter("paxos.transport.bytes", traffic(Traffic.RECEIVED_BYTES), "direction", "in");
+        meters.counter("paxos.transport.bytes", traffic(Traffic.SENT_BYTES), "direction", "out");
+        meters.counter("paxos.transport.batches", traffic(Traffic.RECEIVED_BATCHES), "direction", "in");
+        meters.counter("paxos.transport.batches", traffic(Traffic.SENT_BATCHES), "direction", "out");
         meters.inBytes().gauge("paxos.transport.receive.buffer", endpoint::receiveBufferBytesGranted);
-        meters.counter("paxos.transport.floods", udp::floods);
+        meters.counter("paxos.transport.floods", traffic(Traffic.FLOODS));
         meters.gauge("paxos.transport.lanes", endpoint::sourceSockets);
         meters.gauge("paxos.transport.offload", () -> endpoint.offloads() ? 1 : 0);
         NodeCounters counters = core.node().counters();
@@ -57,19 +57,18 @@ public record NodeMetrics(NodeCore core, UdpEndpoint endpoint) implements MeterB
 
     private void bindDatagrams(Meters meters) {
         NodeCounters counters = core.node().counters();
-        UdpCounters udp = endpoint.counters();
-        meters.counter("paxos.datagrams.received", udp::received);
-        meters.counter("paxos.datagrams.sent", udp::sent);
+        meters.counter("paxos.datagrams.received", traffic(Traffic.RECEIVED));
+        meters.counter("paxos.datagrams.sent", traffic(Traffic.SENT));
         for (RejectReason reason : RejectReason.values()) {
             meters.counter("paxos.datagrams.rejected", () -> counters.rejected(reason), "reason", reason.tag());
         }
         String dropped = "paxos.datagrams.dropped";
         meters.counter(dropped, () -> endpoint.kernelDrops().orElse(0), "where", "receive_buffer");
-        meters.counter(dropped, udp::oversize, "where", "oversize");
-        meters.counter(dropped, udp::receiveErrors, "where", "receive_error");
-        meters.counter(dropped, udp::sendDropped, "where", "send_buffer");
-        meters.counter(dropped, udp::sendErrors, "where", "send_error");
-        meters.counter(dropped, udp::unresolved, "where", "unresolved");
+        meters.counter(dropped, traffic(Traffic.OVERSIZE), "where", "oversize");
+        meters.counter(dropped, traffic(Traffic.RECEIVE_ERRORS), "where", "receive_error");
+        meters.counter(dropped, traffic(Traffic.SEND_DROPPED), "where", "send_buffer");
+        meters.counter(dropped, traffic(Traffic.SEND_ERRORS), "where", "send_error");
+        meters.counter(dropped, traffic(Traffic.UNRESOLVED), "where", "unresolved");
     }
 
     private void bindKeys(Meters meters) {
@@ -80,5 +79,9 @@ public record NodeMetrics(NodeCore core, UdpEndpoint endpoint) implements MeterB
                 meters.gauge("paxos.peer.key.id", () -> core.node().keyIdOf(peer), "peer", peer.toString());
             }
         }
+    }
+
+    private DoubleSupplier traffic(Traffic kind) {
+        return () -> endpoint.counters().get(kind);
     }
 }

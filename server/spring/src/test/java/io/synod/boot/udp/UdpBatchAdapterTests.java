@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.node.part.UdpBindException;
 import io.synod.udp.DatagramBatch;
+import io.synod.udp.UdpCounters.Traffic;
 import io.synod.udp.UdpEndpoint;
 import io.synod.udp.UdpSettings;
 import java.io.IOException;
@@ -79,8 +80,8 @@ class UdpBatchAdapterTests {
         for (int i = 0; i < 200; i++) {
             assertThat(next()).isEqualTo("d" + i);
         }
-        assertThat(sending.counters().sentBatches()).isEqualTo(1);
-        assertThat(messages.get()).isEqualTo((int) receiving.counters().receivedBatches()).isLessThan(200);
+        assertThat(sending.counters().get(Traffic.SENT_BATCHES)).isEqualTo(1);
+        assertThat(messages.get()).isEqualTo((int) receiving.counters().get(Traffic.RECEIVED_BATCHES)).isLessThan(200);
     }
 
     @Test
