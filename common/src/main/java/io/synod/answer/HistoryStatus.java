@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a learner holds of the log, and how it checks and heals that. Instances are named as in {@code 4-7,12}, and
+ * What a learner holds of the log, and how it checks and repairs that. Instances are named as in {@code 4-7,12}, and
  * counts begin at the learner's start.
  *
  * @param holding the lines of the learner's holding, from which copies are counted

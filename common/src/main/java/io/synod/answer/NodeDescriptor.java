@@ -24,7 +24,7 @@ public record NodeDescriptor(
         @JsonDoc("The view of each role") Map<String, Object> roles,
         @JsonDoc(value = "What the learner keeps of the log, and who has yet to read it; null for a node without"
                 + " a learner") @Nullable LogSummary log,
-        @JsonDoc(value = "The learner's holes, its scrub and its healing; null for a node without a learner",
+        @JsonDoc(value = "The learner's holes, its scrub and its repairs; null for a node without a learner",
                 opaque = true) @Nullable HistoryStatus history,
         @JsonDoc(value = "Which tokens hold how much of what callers share",
                 opaque = true) @Nullable List<ResourceUse> sharing) {

@@ -7,7 +7,7 @@ import io.synod.role.Deterministic;
 import java.util.Arrays;
 
 /**
- * What one learner holds of the log, and by which limits (rule K8). Whoever skips, removes, heals or counts copies
+ * What one learner holds of the log, and by which limits (rule K8). Whoever skips, removes, repairs or counts copies
  * decides from holdings. The limits tell a beginning that retention has dropped from one that the learner merely lacks.
  * Immutable.
  *

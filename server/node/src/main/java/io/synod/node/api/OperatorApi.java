@@ -175,7 +175,7 @@ public final class OperatorApi {
             .parameter(flag(BODY, "drop", "Drops the copy instead of taking one"))
             .parameter(flag(BODY, "holes", "Accepts a copy that lacks damaged instances, which the answer names"))
             .parameter(flag(BODY, "check",
-                    "Takes no copy, but reads the whole store at full speed, and waits briefly for its healing"))
+                    "Takes no copy, but reads the whole store at full speed, and waits briefly for its repairs"))
             .body(new Content(Call.JSON, null, "{'copy':'nightly'}"))
             .answer(200, "The copy is taken",
                     json(BackupManifest.class,

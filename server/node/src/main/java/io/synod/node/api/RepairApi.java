@@ -27,7 +27,7 @@ public final class RepairApi {
     public static final Call SCRUB = new Call("POST", "/actuator/scrub", "scrub", "Have a learner check its store")
             .at(LEARNER).strict()
             .describedAs("Answered at once. The learner begins a quick pass over its log, snapshots and checkpoints, in"
-                    + " place of any other, and heals what is damaged. synod scrub uses this call.")
+                    + " place of any other, and repairs what is damaged. synod scrub uses this call.")
             .curl("curl -X POST {learner}/actuator/scrub")
             .answer(200, "The pass begins", Call.Content.json(ScrubBegun.class, "{'pass':8}"))
             .problem(409, "This learner keeps nothing on disk, or its store has failed (stopped)",

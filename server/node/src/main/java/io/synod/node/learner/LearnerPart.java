@@ -337,7 +337,7 @@ public final class LearnerPart implements RolePart {
                 List.of());
     }
 
-    /** Checks and heals the stored log. */
+    /** Checks and repairs the stored log. */
     public LearnerRepairs repairs() {
         return repairs;
     }

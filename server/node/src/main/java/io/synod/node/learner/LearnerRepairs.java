@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts together what checks and heals a learner's stored log, and is the way to it for operators. Thread-safe. */
+/** Puts together what checks and repairs a learner's stored log, and is the way to it for operators. Thread-safe. */
 public final class LearnerRepairs {
 
     private static final Logger logger = Logger.of(LearnerRepairs.class);

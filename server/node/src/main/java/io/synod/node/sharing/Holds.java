@@ -19,7 +19,7 @@ public final class Holds implements AutoCloseable {
     /**
      * Takes some of a resource, and the memory that goes with it.
      *
-     * @throws ProblemException with status 429 if the token has its share. All is then given back
+     * @throws ProblemException with status 429 if the token has used up its quota. All is then given back
      */
     public void take(Resource resource, long amount) {
         add(resource, amount);

@@ -72,7 +72,7 @@ public record LearnerTables(LearnerPart learner) implements LogTables {
             return learner.calls().consumers().ask(question);
         } catch (ProblemException e) {
             // The node's health reports a loop that does not answer.
-            log.debug("A token's share is not checked: {}", e.getMessage());
+            log.debug("A token's quota is not checked: {}", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -121,7 +121,7 @@ public final class Pool {
         /**
          * Takes more for one thing, such as a frame. A token's only thing may grow to any size.
          *
-         * @throws ProblemException with status 429 if the token has its share
+         * @throws ProblemException with status 429 if the token has used up its quota
          */
         public void take(long amount) {
             if (!takeIf(amount, held -> held == own.get() || ShareRule.allows(held, amount, limit - used()))) {

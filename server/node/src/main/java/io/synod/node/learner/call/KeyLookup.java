@@ -129,7 +129,7 @@ public final class KeyLookup implements AutoCloseable {
         Map<Digest, KeyOriginal> found = search(keys, last);
         if (found == null) {
             warn("Values with idempotency keys wait, or go to another learner, since the index of keys has not reached"
-                    + " instance " + last + ", or a part of the log is not healed yet");
+                    + " instance " + last + ", or a part of the log is not repaired yet");
             scheduler.sleep(FAILED_PAUSE);
         }
         return found;

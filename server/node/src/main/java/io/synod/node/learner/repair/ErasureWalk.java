@@ -67,7 +67,7 @@ public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIn
             return stored;
         } catch (RecordDamagedException e) {
             if (healing == null || erasures.maySpareAt(instance) && !census.get().lost().contains(instance)) {
-                throw new IOException("instance " + instance + " must be healed first", e);
+                throw new IOException("instance " + instance + " must be repaired first", e);
             }
             return healing.readOrDrop(instance);
         }

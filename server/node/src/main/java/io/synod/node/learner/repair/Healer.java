@@ -107,7 +107,7 @@ final class Healer {
     private void report(InstanceRanges taken, String source, boolean isEarlier) {
         Holding own = holdings.own();
         if (!isEarlier) {
-            logger.info("Has healed {} from {}", taken.inWords(), source);
+            logger.info("Has repaired {} from {}", taken.inWords(), source);
         } else if (own.wantsEarlier()) {
             growing.report("Takes the beginning of the log from {}, and has come back to instance {}", source,
                     own.first());

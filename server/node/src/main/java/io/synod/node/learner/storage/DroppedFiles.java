@@ -77,7 +77,7 @@ public final class DroppedFiles {
         return List.copyOf(folders);
     }
 
-    /** Returns whether the store has recorded damage that it has not healed, so that a file may have been put back. */
+    /** Returns whether the store has recorded damage and not repaired it, so that a file may have been put back. */
     boolean isAnyAwaited() throws IOException {
         return !folders.isEmpty() || !Files.notExists(store.resolve(StoreNotes.UNREADABLE)) || !remnants().isEmpty();
     }
@@ -144,7 +144,7 @@ public final class DroppedFiles {
                 }
             }
             if (!whole.isEmpty()) {
-                logger.info("The files {} have come back, and the learner heals from them in {}", whole,
+                logger.info("The files {} have come back, and the learner repairs its log from them in {}", whole,
                         makeRemnant(folder, open.identity()));
             }
             for (Path file : whole) {

@@ -93,7 +93,7 @@ final class RocksLogUpkeep implements LogUpkeep {
         rescueReturnedFiles();
         long bytes = engine.mendOwnFiles();
         if (!dropped.isAnyAwaited()) {
-            // A file that was put back after its instances were healed may have values that were erased since.
+            // A file that was put back after its instances were repaired may have values that were erased since.
             engine.run("cannot delete files", open -> open.purge().deleteUnlisted());
         }
         mendAfterCompaction();

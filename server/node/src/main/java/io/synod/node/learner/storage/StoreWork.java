@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Lets a thread that erases or heals work on a store's engine, in step with the commits of the store's own thread.
+ * Lets a thread that erases or repairs work on a store's engine, in step with the commits of the store's own thread.
  * Of an erasure, only its notes go through those commits.
  *
  * @param hand hands a change to the store's thread

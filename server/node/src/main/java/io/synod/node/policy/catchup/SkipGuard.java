@@ -78,7 +78,7 @@ public final class SkipGuard {
 
     /**
      * The present limits explain neither the cuts of former limits nor a range that is lost. If every member says that
-     * it lacks the instance, a new learner loses nothing by a skip, since healing brings back what the others have. A
+     * it lacks the instance, a new learner loses nothing by a skip, since a repair brings back what the others have. A
      * peer of 0.5.0 or earlier does not say how much it holds, so its cut is put down to a limit if there is one.
      */
     private boolean isGoneEverywhere(long next, Retention wanted, List<String> members) {
