@@ -5,15 +5,18 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.acceptor.view.AcceptorStats;
 import io.synod.acceptor.view.AcceptorView;
 import io.synod.boot.observability.Meters;
+import io.synod.cluster.property.PaxosProperties;
+import io.synod.cluster.property.PropertyValues;
+import io.synod.node.ServerNode;
 import io.synod.node.acceptor.AcceptorPart;
-import io.synod.node.status.NodeViews;
+import io.synod.protocol.message.AcceptorBeacon;
 import java.time.Duration;
 import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** The acceptor's meters. */
-record AcceptorMetrics(NodeViews views, AcceptorPart acceptor, long freeBytesMin) implements MeterBinder {
+record AcceptorMetrics(ServerNode node, PropertyValues properties) implements MeterBinder {
 
     /** From a commit in memory to a disk that is as good as broken. */
     private static final Duration[] COMMIT_BUCKETS = Stream.of(50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000,
@@ -23,6 +26,8 @@ record AcceptorMetrics(NodeViews views, AcceptorPart acceptor, long freeBytesMin
     @Override
     public void bindTo(MeterRegistry registry) {
         Meters meters = new Meters(registry);
+        AcceptorPart acceptor = node.acceptor();
+        long freeBytesMin = properties.get(PaxosProperties.ACCEPTOR_FREE_BYTES_MIN);
         meters.counter("paxos.acceptor.promises", count(AcceptorStats::promises));
         meters.counter("paxos.acceptor.accepts", count(AcceptorStats::accepts));
         meters.counter("paxos.acceptor.preemptions", count(AcceptorStats::preemptions));
@@ -33,7 +38,7 @@ record AcceptorMetrics(NodeViews views, AcceptorPart acceptor, long freeBytesMin
         meters.counter("paxos.acceptor.dropped", count(AcceptorStats::foreign), "reason", "foreign");
         meters.counter("paxos.acceptor.dropped", count(AcceptorStats::notVoting), "reason", "not_voting");
         meters.counter("paxos.acceptor.dropped", count(AcceptorStats::unregistered), "reason", "clients_full");
-        meters.gauge("paxos.acceptor.voting", level(AcceptorMetrics::voting));
+        meters.gauge("paxos.acceptor.voting", level(view -> view.status() == AcceptorBeacon.Status.VOTING ? 1 : 0));
         meters.gauge("paxos.acceptor.trimmed.instance", level(AcceptorView::trimPoint));
         meters.gauge("paxos.acceptor.trim.asked.instance", level(AcceptorView::trimAsked));
         meters.gauge("paxos.acceptor.stored.instances", level(AcceptorView::storedInstances));
@@ -46,18 +51,11 @@ record AcceptorMetrics(NodeViews views, AcceptorPart acceptor, long freeBytesMin
         acceptor.commitTimes().listen(meters.timer("paxos.acceptor.commit", COMMIT_BUCKETS));
     }
 
-    private static double voting(AcceptorView view) {
-        return switch (view.status()) {
-            case VOTING -> 1;
-            case FORMING, REJOINING, OUT -> 0;
-        };
-    }
-
     private DoubleSupplier count(ToDoubleFunction<AcceptorStats> read) {
         return level(view -> read.applyAsDouble(view.counters()));
     }
 
     private DoubleSupplier level(ToDoubleFunction<AcceptorView> read) {
-        return views.number(acceptor.probe(), AcceptorView.class, read);
+        return node.views().number(node.acceptor().probe(), AcceptorView.class, read);
     }
 }

@@ -5,14 +5,12 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.boot.observability.Meters;
 import io.synod.client.view.ClientStats;
 import io.synod.client.view.ClientView;
-import io.synod.node.status.NodeViews;
-import io.synod.node.status.RoleProbe;
 import io.synod.submission.Submissions;
 import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 
 /** The client's meters. */
-record ClientMetrics(Submissions submissions, NodeViews views, RoleProbe<ClientView> probe) implements MeterBinder {
+record ClientMetrics(Submissions submissions, SubmissionConfiguration.Source source) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
@@ -26,6 +24,7 @@ record ClientMetrics(Submissions submissions, NodeViews views, RoleProbe<ClientV
     }
 
     private DoubleSupplier count(ToDoubleFunction<ClientStats> read) {
-        return views.number(probe, ClientView.class, view -> read.applyAsDouble(view.counts()));
+        return source.views().number(source.client().probe(), ClientView.class,
+                view -> read.applyAsDouble(view.counts()));
     }
 }

@@ -4,7 +4,6 @@ import io.synod.client.ClientSettings;
 import io.synod.node.ServerNode;
 import io.synod.node.api.SubmitApi;
 import io.synod.node.client.ClientPart;
-import io.synod.node.client.OldKeys;
 import io.synod.node.http.Binding;
 import io.synod.node.sharing.Resource;
 import io.synod.node.status.NodeViews;
@@ -23,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The importing configuration gives a {@link Source}.
  */
 @Configuration(proxyBeanMethods = false)
-@Import(SubmitWebSocketConfiguration.class)
+@Import({SubmitWebSocketConfiguration.class, ClientMetrics.class})
 public class SubmissionConfiguration {
 
     /** Time for an outcome that falls at the deadline to come out of the loop. */
@@ -46,16 +45,6 @@ public class SubmissionConfiguration {
         return source.client().submissions();
     }
 
-    @Bean
-    OldKeys oldKeys(Source source) {
-        return source.client().oldKeys();
-    }
-
-    @Bean
-    ClientMetrics clientMetrics(Submissions submissions, Source source) {
-        return new ClientMetrics(submissions, source.views(), source.client().probe());
-    }
-
     /** What bodies may take that have no outcome yet. */
     @Bean
     ByteBudget byteBudget(ClientSettings settings, ServerNode node) {
@@ -65,20 +54,19 @@ public class SubmissionConfiguration {
     }
 
     @Bean
-    Submitters submitters(Submissions submissions, OldKeys oldKeys, ClientSettings settings, ServerNode node) {
-        Submitters submitters = new Submitters(submissions, oldKeys, submissions::submit, settings.queueValuesMax(),
-                settings.queueBytesMax());
+    Submitters submitters(Submissions submissions, Source source, ClientSettings settings, ServerNode node) {
+        Submitters submitters = new Submitters(submissions, source.client().oldKeys(), submissions::submit,
+                settings.queueValuesMax(), settings.queueBytesMax());
         submitters.setLimits(node.sharing());
         return submitters;
     }
 
     @Bean
-    SubmitHandlers submitHandlers(Submissions submissions, OldKeys oldKeys, ClientSettings settings, ByteBudget budget,
+    SubmitHandlers submitHandlers(Submissions submissions, Source source, ClientSettings settings, ByteBudget budget,
             JsonMapper mapper) {
         Duration wait = Duration.ofNanos(settings.deadlineNanos()).plus(OUTCOME_MARGIN);
-        return new SubmitHandlers(submissions::submitInBatch, submissions, oldKeys, settings.valueBytesMax(), budget,
-                wait,
-                mapper);
+        return new SubmitHandlers(submissions::submitInBatch, submissions, source.client().oldKeys(),
+                settings.valueBytesMax(), budget, wait, mapper);
     }
 
     @Bean

@@ -248,8 +248,7 @@ final class SubmitHandlers {
 
     /** Session and number name the value in the log; null when the client's loop is stuck and cannot tell them. */
     private static ProblemException unknown(String text, @Nullable String session, @Nullable Long number) {
-        return new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN, text)
-                .with("session", session).with("number", number);
+        return ProblemException.unknown(text).with("session", session).with("number", number);
     }
 
     private static ProblemException notSubmitted(String reason, String text) {

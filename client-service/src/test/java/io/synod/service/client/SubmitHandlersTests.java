@@ -42,7 +42,7 @@ class SubmitHandlersTests {
     private final SubmitHandlers handlers = new SubmitHandlers(this::submit,
             new MemoryCluster().submissions(), new OldKeys(List::of, () -> false, 0), VALUE_BYTES_MAX, budget,
             Duration.ofMillis(10), JsonMapper.shared());
-    private final CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, List.of(), List.of()),
+    private final CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, null, List.of(), List.of()),
             List.of(new Binding(SubmitApi.VALUE, handlers::value)));
     private final MockMvcTester mvc = MockMvcTester.create(
             MockMvcBuilders.standaloneSetup(new Object())

@@ -1,5 +1,7 @@
 package io.synod.service.learner;
 
+import io.synod.boot.http.Handshakes;
+
 import io.synod.boot.http.SocketTokens;
 import io.synod.connection.Multiplexer;
 import io.synod.node.access.TokenWatch;
@@ -16,7 +18,6 @@ import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.SubProtocolCapable;
 import org.springframework.web.socket.TextMessage;
 import org.springframework.web.socket.WebSocketSession;
-import org.springframework.web.socket.adapter.NativeWebSocketSession;
 import org.springframework.web.socket.handler.AbstractWebSocketHandler;
 
 /** Passes the messages of {@link ConnectionApi#WEB_SOCKET} to their {@link ApplicationConnection}. */
@@ -41,8 +42,8 @@ final class ConnectionWebSocketHandler extends AbstractWebSocketHandler implemen
 
     @Override
     public void afterConnectionEstablished(WebSocketSession socket) {
-        Session session = socket instanceof NativeWebSocketSession owner ? owner.getNativeSession(Session.class) : null;
-        if (session == null || !(socket.getAttributes().get(HANDSHAKE) instanceof Connections.Handshake handshake)) {
+        Session session = Handshakes.sessionOf(socket);
+        if (!(socket.getAttributes().get(HANDSHAKE) instanceof Connections.Handshake handshake)) {
             throw new IllegalStateException("a WebSocket that came by no handshake of ours");
         }
         session.getUserProperties().put(ValuesWebSocketHandler.SEND_TIMEOUT,

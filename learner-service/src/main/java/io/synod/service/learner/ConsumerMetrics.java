@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.answer.ConsumerStatus;
 import io.synod.health.ConsumerHealth;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.runtime.thread.PeriodicTask;
 import java.time.Duration;
@@ -39,8 +40,8 @@ final class ConsumerMetrics implements MeterBinder, AutoCloseable {
     private final List<PeriodicTask> timers = new CopyOnWriteArrayList<>();
     private volatile Map<String, ConsumerStatus> byName = Map.of();
 
-    ConsumerMetrics(LogSummaries summaries) {
-        this.summaries = summaries;
+    ConsumerMetrics(LearnerPart learner) {
+        this.summaries = learner.calls().summaries();
     }
 
     @Override

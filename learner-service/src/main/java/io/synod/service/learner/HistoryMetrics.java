@@ -3,22 +3,21 @@ package io.synod.service.learner;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.boot.observability.Meters;
-import io.synod.node.learner.LearnerRepairs;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.repair.Scrubber;
-import io.synod.node.status.StoreProbe;
 import io.synod.retention.Census;
 import java.util.function.ToDoubleFunction;
 
-/** The meters of a learner's holes, scrub and healing, and of the cluster's copies as this learner counts them. */
-record HistoryMetrics(LearnerRepairs repairs, StoreProbe store) implements MeterBinder {
+/** The meters of a learner's holes, scrub and repairs, and of the cluster's copies as this learner counts them. */
+record HistoryMetrics(LearnerPart learner) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
         Meters meters = new Meters(registry);
-        meters.gauge("paxos.learner.store.damaged", () -> store.damage() == null ? 0 : 1);
-        Scrubber scrubber = repairs.scrubber();
-        MissingInstances instances = repairs.instances();
+        meters.gauge("paxos.learner.store.damaged", () -> learner.storeProbe().damage() == null ? 0 : 1);
+        Scrubber scrubber = learner.repairs().scrubber();
+        MissingInstances instances = learner.repairs().instances();
         if (scrubber == null || instances == null) {
             return;
         }
@@ -33,7 +32,7 @@ record HistoryMetrics(LearnerRepairs repairs, StoreProbe store) implements Meter
         ofCensus(meters, "paxos.learner.history.lost.instances",
                 census -> census.lost().minus(census.givenUp()).count());
         ofCensus(meters, "paxos.learner.hole.instances",
-                census -> repairs.holdings().own().holes().minus(census.givenUp()).count());
+                census -> learner.repairs().holdings().own().holes().minus(census.givenUp()).count());
         meters.counter("paxos.learner.healed.instances", instances::healedInstances);
         meters.inBytes().counter("paxos.learner.healing.fetched", instances::fetchedBytes);
         meters.inBytes().counter("paxos.learner.scrub.read", scrubber::readBytes);
@@ -42,6 +41,6 @@ record HistoryMetrics(LearnerRepairs repairs, StoreProbe store) implements Meter
     }
 
     private void ofCensus(Meters meters, String name, ToDoubleFunction<Census> value) {
-        meters.gauge(name, () -> value.applyAsDouble(repairs.holdings().census()));
+        meters.gauge(name, () -> value.applyAsDouble(learner.repairs().holdings().census()));
     }
 }

@@ -1,6 +1,5 @@
 package io.synod.service.learner;
 
-import static io.synod.cluster.property.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 import static io.synod.cluster.property.PaxosProperties.SUBSCRIBERS_MAX;
 import static io.synod.cluster.property.PaxosProperties.VALUE_BYTES_MAX;
 
@@ -32,7 +31,7 @@ import org.springframework.context.event.ContextClosedEvent;
 /** The WebSocket, the meters and the endpoints of a node's learner. A replica imports them too. */
 @Configuration(proxyBeanMethods = false)
 @Import({LearnerWebSocketConfiguration.class, ConnectionConfiguration.class, ScrubEndpoint.class, RepairEndpoint.class,
-        TrimEndpoint.class, BackupEndpoint.class})
+        TrimEndpoint.class, BackupEndpoint.class, LearnerMetrics.class, HistoryMetrics.class, ConsumerMetrics.class})
 public class LearnerConfiguration {
 
     @Bean
@@ -55,22 +54,6 @@ public class LearnerConfiguration {
     @Bean
     ApplicationListener<ContextClosedEvent> readIndexesEndFirst(LearnerPart learner) {
         return _ -> learner.calls().readIndexes().end("the service is about to end");
-    }
-
-    @Bean
-    LearnerMetrics learnerMetrics(ServerNode node, LearnerPart learner, Subscribers subscribers,
-            PropertyValues properties) {
-        return new LearnerMetrics(node.views(), learner, subscribers, properties.get(LEARNER_FREE_BYTES_MIN));
-    }
-
-    @Bean
-    HistoryMetrics historyMetrics(LearnerPart learner) {
-        return new HistoryMetrics(learner.repairs(), learner.storeProbe());
-    }
-
-    @Bean
-    ConsumerMetrics consumerMetrics(LearnerPart learner) {
-        return new ConsumerMetrics(learner.calls().summaries());
     }
 
     /** A replica takes values itself. */

@@ -3,13 +3,15 @@ package io.synod.service.learner;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.boot.observability.Meters;
+import io.synod.cluster.property.PaxosProperties;
+import io.synod.cluster.property.PropertyValues;
 import io.synod.learner.view.LearnerStats;
 import io.synod.learner.view.LearnerView;
 import io.synod.learner.view.LearnerView.State;
+import io.synod.node.ServerNode;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.reading.subscription.SubscriptionEnd;
-import io.synod.node.status.NodeViews;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -19,7 +21,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 
 /** The meters of a learner. */
-record LearnerMetrics(NodeViews views, LearnerPart learner, Subscribers subscribers, long freeBytesMin)
+record LearnerMetrics(ServerNode node, LearnerPart learner, Subscribers subscribers, PropertyValues properties)
         implements MeterBinder {
 
     private static final Set<State> STOPPED =
@@ -52,6 +54,7 @@ record LearnerMetrics(NodeViews views, LearnerPart learner, Subscribers subscrib
         meters.gauge("paxos.learner.retained.bytes", learner.log()::retainedBytes);
         learner.commitTimes().listen(meters.timer("paxos.learner.commit"));
         if (learner.store().state().directory() != null) {
+            long freeBytesMin = properties.get(PaxosProperties.LEARNER_FREE_BYTES_MIN);
             meters.inBytes().gauge("paxos.learner.disk.free", learner.store()::freeBytes);
             meters.inBytes().gauge("paxos.learner.disk.free.min", () -> freeBytesMin);
             meters.inBytes().gauge("paxos.learner.log", learner.calls().retention()::keptBytes);
@@ -82,6 +85,6 @@ record LearnerMetrics(NodeViews views, LearnerPart learner, Subscribers subscrib
     }
 
     private DoubleSupplier level(ToDoubleFunction<LearnerView> read) {
-        return views.number(learner.probe(), LearnerView.class, read);
+        return node.views().number(learner.probe(), LearnerView.class, read);
     }
 }

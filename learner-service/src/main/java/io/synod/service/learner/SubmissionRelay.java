@@ -159,9 +159,8 @@ final class SubmissionRelay {
             } catch (ConnectException | HttpConnectTimeoutException e) {
                 silent.add(service + " does not answer");
             } catch (IOException e) {
-                throw new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN,
-                        "the client-service at " + service + " gave no answer (" + e.getMessage()
-                                + "); the value may be decided")
+                throw ProblemException.unknown("the client-service at " + service + " gave no answer (" + e.getMessage()
+                        + "); the value may be decided")
                         .with("session", null).with("number", null);
             }
         }

@@ -1,5 +1,7 @@
 package io.synod.service.learner;
 
+import io.synod.boot.http.Handshakes;
+
 import io.synod.boot.http.SocketTokens;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.learner.log.DeliveredLog;
@@ -19,7 +21,6 @@ import org.springframework.web.socket.PongMessage;
 import org.springframework.web.socket.SubProtocolCapable;
 import org.springframework.web.socket.TextMessage;
 import org.springframework.web.socket.WebSocketSession;
-import org.springframework.web.socket.adapter.NativeWebSocketSession;
 import org.springframework.web.socket.handler.AbstractWebSocketHandler;
 
 /**
@@ -57,9 +58,8 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
 
     @Override
     public void afterConnectionEstablished(WebSocketSession socket) throws IOException {
-        Session session = socket instanceof NativeWebSocketSession owner ? owner.getNativeSession(Session.class) : null;
-        if (session == null
-                || !(socket.getAttributes().get(SUBSCRIPTION) instanceof Subscription subscription)) {
+        Session session = Handshakes.sessionOf(socket);
+        if (!(socket.getAttributes().get(SUBSCRIPTION) instanceof Subscription subscription)) {
             throw new IllegalStateException("a WebSocket that came by no handshake of ours");
         }
         session.getUserProperties().put(SEND_TIMEOUT, TimeUnit.NANOSECONDS.toMillis(silenceNanosMax));

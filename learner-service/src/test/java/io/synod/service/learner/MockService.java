@@ -16,7 +16,7 @@ final class MockService {
     private MockService() {}
 
     static MockMvc of(Binding... bindings) {
-        return of(Guard.ofService(null, List.of(), List.of()), bindings);
+        return of(Guard.ofService(null, null, List.of(), List.of()), bindings);
     }
 
     static MockMvc of(Guard guard, Binding... bindings) {

@@ -3,15 +3,14 @@ package io.synod.service.proposer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.boot.observability.Meters;
-import io.synod.node.status.NodeViews;
-import io.synod.node.status.RoleProbe;
+import io.synod.node.ServerNode;
 import io.synod.proposer.ProposerStats;
 import io.synod.proposer.ProposerView;
 import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 
 /** The proposer's meters. */
-record ProposerMetrics(NodeViews views, RoleProbe<ProposerView> probe) implements MeterBinder {
+record ProposerMetrics(ServerNode node) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
@@ -36,6 +35,6 @@ record ProposerMetrics(NodeViews views, RoleProbe<ProposerView> probe) implement
     }
 
     private DoubleSupplier level(ToDoubleFunction<ProposerView> read) {
-        return views.number(probe, ProposerView.class, read);
+        return node.views().number(node.proposer().probe(), ProposerView.class, read);
     }
 }

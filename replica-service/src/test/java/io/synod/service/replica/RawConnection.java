@@ -98,7 +98,8 @@ final class RawConnection implements AutoCloseable, Multiplexer.End {
     /** Sends one value in a new session, and returns the first thing that the learner says about it. */
     SessionReport.Event submit(Bytes value, @Nullable String key) throws IOException, InterruptedException {
         Channel channel = channels.open(Channel.Kind.SESSION,
-                SessionMessages.write(new SessionClaim(new Digest(System.nanoTime(), 1), LogId.UNKNOWN, null, 0, 0)));
+                SessionMessages
+                        .write(new SessionClaim(new Digest(System.nanoTime(), 1), LogId.UNKNOWN, null, 0, 0, false)));
         SessionId session = ((SessionReport.Opened) nextEvent(channel)).session();
         EntryWriter entry = new EntryWriter(1_000);
         channel.post((key == null ? entry.beginValues(session, 1).value(value).endValues()

@@ -15,17 +15,12 @@ import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a service into a new log ({@link NewLogs}), for {@code synod recover} and {@code synod restore}. */
-final class NewLogHandlers {
-
-    private final NewLogs logs;
-    private final @Nullable Restart restart;
-
-    /** @param restart null where the service cannot start itself again */
-    NewLogHandlers(NewLogs logs, @Nullable Restart restart) {
-        this.logs = logs;
-        this.restart = restart;
-    }
+/**
+ * Takes a service into a new log ({@link NewLogs}), for {@code synod recover} and {@code synod restore}.
+ *
+ * @param restart null where the service cannot start itself again
+ */
+record NewLogHandlers(NewLogs logs, @Nullable Restart restart) {
 
     /** Answers {@link OperatorApi#CONTINUE}. After the last step the service starts again. */
     void step(Request request) throws IOException, InterruptedException {
@@ -48,7 +43,7 @@ final class NewLogHandlers {
         try {
             staged = take(step, next, data, bytes);
         } catch (IOException e) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the step " + step + " failed: " + e);
+            throw ProblemException.unavailable("the step " + step + " failed: " + e);
         }
         request.audit("step=" + step + " continues=" + next.continuation() + " learner=" + data);
         if (step.equals("begin")) {
@@ -89,7 +84,7 @@ final class NewLogHandlers {
         try {
             logs.put(request.text("file"), bytes, request.text("sha256"), request.body());
         } catch (IOException e) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the file was not stored: " + e);
+            throw ProblemException.unavailable("the file was not stored: " + e);
         }
         request.empty(HttpURLConnection.HTTP_NO_CONTENT);
     }

@@ -12,18 +12,11 @@ import org.springframework.core.Ordered;
  * start by itself, since Spring would start it along with the first consumer that depends on it, before the others have
  * subscribed.
  */
-final class NodeLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
+record NodeLifecycle(ServerNode node, UdpBatchInboundAdapter inbound)
+        implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
 
     /** The node starts after all endpoints of the flows, and before the web server. */
     private static final int PHASE = Integer.MAX_VALUE / 2 + 1;
-
-    private final ServerNode node;
-    private final UdpBatchInboundAdapter inbound;
-
-    NodeLifecycle(ServerNode node, UdpBatchInboundAdapter inbound) {
-        this.node = node;
-        this.inbound = inbound;
-    }
 
     @Override
     public int getPhase() {

@@ -10,7 +10,6 @@ import io.synod.boot.observability.HelpTexts;
 import io.synod.boot.observability.Meters;
 import io.synod.boot.observability.NodeHealth;
 import io.synod.boot.observability.NodeMetrics;
-import io.synod.boot.observability.ProviderMetrics;
 import io.synod.node.ServerNode;
 import io.synod.node.access.TokenVerifier;
 import io.synod.node.part.NodeDescription;
@@ -106,9 +105,16 @@ class NodeObservabilityConfiguration {
         return NodeHealth.membership(node.views(), node.health(), verifier.getIfAvailable());
     }
 
+    /** Shows whether this node can judge JWTs. Both gauges are 0 where it takes none. */
     @Bean
-    ProviderMetrics providerMetrics(ObjectProvider<TokenVerifier> verifier) {
-        return new ProviderMetrics(verifier.getIfAvailable());
+    MeterBinder providerMetrics(ObjectProvider<TokenVerifier> provider) {
+        TokenVerifier verifier = provider.getIfAvailable();
+        return registry -> {
+            Meters meters = new Meters(registry);
+            meters.gauge("paxos.security.jwt.keys.missing",
+                    () -> verifier != null && verifier.outage() != null ? 1 : 0);
+            meters.gauge("paxos.security.jwt.fetch.failing", () -> verifier != null && verifier.isCutOff() ? 1 : 0);
+        };
     }
 
     @Bean

@@ -3,8 +3,6 @@ package io.synod.service.client.socket;
 /** A frame was not understood; the message says why, and what it must be. */
 final class BadFrameException extends Exception {
 
-    private static final long serialVersionUID = 1;
-
     BadFrameException(String message) {
         super(message);
     }

@@ -35,13 +35,6 @@ final class JsonSubmitFormat implements SubmitFormat {
     private static final String TOO_LARGE = "The value, with its streams and headers and the rest of its append, has"
             + " more bytes than paxos.limits.value-bytes-max allows.";
 
-    private JsonSubmitFormat() {}
-
-    /** Returns what writes outcomes as text. */
-    static SubmitFormat outcomes() {
-        return new JsonSubmitFormat();
-    }
-
     /** Reads a frame. */
     static SubmitFrame read(String frame, JsonMapper mapper) throws BadFrameException {
         try (JsonParser json = mapper.createParser(frame)) {

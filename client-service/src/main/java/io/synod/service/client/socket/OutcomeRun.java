@@ -6,6 +6,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogId;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,28 +23,22 @@ import org.jspecify.annotations.Nullable;
 record OutcomeRun(Status status, long number, int count, LogId log, long instance, int index,
         @Nullable ProblemException problem) {
 
-    OutcomeRun(Status status, long number, int count, LogId log, long instance, int index) {
-        this(status, number, count, log, instance, index, null);
-    }
-
     /** The code is that of binary frames; the word, but for the first, that of a problem's type. */
     enum Status {
-        DECIDED(0, "decided"),
+        DECIDED(0),
         /** The value may be in the log, or may still get there. */
-        UNKNOWN(1, "unknown"),
+        UNKNOWN(1),
         // Certainly not submitted.
-        OVERLOADED(2, "overloaded"),
-        NOT_SUBMITTED(3, "not-submitted"),
-        TOO_LARGE(4, "too-large"),
-        KEY_OF_ANOTHER_VALUE(5, "key-of-another-value"),
-        ROLE_TOO_SMALL(6, "role-too-small");
+        OVERLOADED(2),
+        NOT_SUBMITTED(3),
+        TOO_LARGE(4),
+        KEY_OF_ANOTHER_VALUE(5),
+        ROLE_TOO_SMALL(6);
 
         private final byte code;
-        private final String word;
 
-        Status(int code, String word) {
+        Status(int code) {
             this.code = (byte) code;
-            this.word = word;
         }
 
         byte code() {
@@ -51,14 +46,14 @@ record OutcomeRun(Status status, long number, int count, LogId log, long instanc
         }
 
         String word() {
-            return word;
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
     static OutcomeRun of(long number, int count, ValueOutcome outcome) {
         return switch (outcome) {
             case ValueOutcome.Decided decided -> new OutcomeRun(Status.DECIDED, number, count, decided.log(),
-                    decided.instance(), Math.max(decided.index(), -1));
+                    decided.instance(), Math.max(decided.index(), -1), null);
             case ValueOutcome.Unknown _, ValueOutcome.NodeFailed _ -> without(Status.UNKNOWN, number, count);
             case ValueOutcome.Refused refused -> without(switch (refused.reason()) {
                 case OVERLOADED, QUEUE_FULL -> Status.OVERLOADED;
@@ -86,7 +81,7 @@ record OutcomeRun(Status status, long number, int count, LogId log, long instanc
 
     /** Values that are not in the log, or not known to be. */
     static OutcomeRun without(Status status, long number, int count) {
-        return new OutcomeRun(status, number, count, LogId.UNKNOWN, 0, -1);
+        return new OutcomeRun(status, number, count, LogId.UNKNOWN, 0, -1, null);
     }
 
     /** Returns this run and the next as one; null if that does not follow it. */
@@ -96,6 +91,6 @@ record OutcomeRun(Status status, long number, int count, LogId log, long instanc
                 && next.number == number + count
                 && next.log.equals(log) && next.instance == instance
                 && next.index == (index < 0 ? index : index + count);
-        return follows ? new OutcomeRun(status, number, count + next.count, log, instance, index) : null;
+        return follows ? new OutcomeRun(status, number, count + next.count, log, instance, index, null) : null;
     }
 }

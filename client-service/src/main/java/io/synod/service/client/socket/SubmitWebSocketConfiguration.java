@@ -28,7 +28,7 @@ public class SubmitWebSocketConfiguration implements WebSocketConfigurer {
 
     @Bean
     Binding submitByWebSocketCall() {
-        return Handshakes.bind(SubmitApi.WEB_SOCKET, new SubmitHandshake(submitters));
+        return Handshakes.bind(SubmitApi.WEB_SOCKET, new SubmitHandshake(submitters)::admit);
     }
 
     @Override

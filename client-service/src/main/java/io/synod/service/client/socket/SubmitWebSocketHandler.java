@@ -15,7 +15,6 @@ import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.PongMessage;
 import org.springframework.web.socket.TextMessage;
 import org.springframework.web.socket.WebSocketSession;
-import org.springframework.web.socket.adapter.NativeWebSocketSession;
 import org.springframework.web.socket.handler.AbstractWebSocketHandler;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,6 +27,8 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
     private static final int BUFFER_BYTES = 8 << 10;
     private static final String INCOMING = "synod.incoming";
     private static final int REASON_CHARS_MAX = 120;
+    private static final SubmitFormat BINARY = new BinarySubmitFormat();
+    private static final SubmitFormat JSON = new JsonSubmitFormat();
 
     /**
      * A connection, and what has come of a frame. Only for the thread that reads, but for what is held: any may close
@@ -36,8 +37,6 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
     private static final class Incoming {
         private final Submitter submitter;
         private final Pool.Hold parts;
-        private final SubmitFormat binary = new BinarySubmitFormat();
-        private final SubmitFormat json = JsonSubmitFormat.outcomes();
         private final StringBuilder text = new StringBuilder();
         private ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
         private long held;
@@ -67,10 +66,7 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
 
     @Override
     public void afterConnectionEstablished(WebSocketSession socket) {
-        Session session = socket instanceof NativeWebSocketSession owner ? owner.getNativeSession(Session.class) : null;
-        if (session == null) {
-            throw new IllegalStateException("a WebSocket of another server");
-        }
+        Session session = Handshakes.sessionOf(socket);
         // A replica's container has small buffers, which suit the WebSockets that only read.
         session.setMaxTextMessageBufferSize(BUFFER_BYTES);
         session.setMaxBinaryMessageBufferSize(BUFFER_BYTES);
@@ -105,7 +101,7 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
             incoming.text.trimToSize();
         }
         try {
-            incoming.submitter.submit(JsonSubmitFormat.read(text, mapper), incoming.json);
+            incoming.submitter.submit(JsonSubmitFormat.read(text, mapper), JSON);
         } catch (BadFrameException e) {
             incoming.submitter.end(status(CloseStatus.BAD_DATA, e));
         } finally {
@@ -133,7 +129,7 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
             incoming.bytes = new ByteArrayOutputStream(0);
         }
         try {
-            incoming.submitter.submit(BinarySubmitFormat.read(frame), incoming.binary);
+            incoming.submitter.submit(BinarySubmitFormat.read(frame), BINARY);
         } catch (BadFrameException e) {
             incoming.submitter.end(status(CloseStatus.BAD_DATA, e));
         } finally {

@@ -64,7 +64,7 @@ final class Submitter implements EndingWebSocket {
     /** Why no more is taken; the connection is closed so when all outcomes were sent. */
     private volatile @Nullable CloseStatus end;
     private volatile boolean gone;
-    private volatile SubmitFormat format = JsonSubmitFormat.outcomes();
+    private volatile SubmitFormat format = new JsonSubmitFormat();
 
     /** @param keys what the idempotency key of each value begins with, null to submit without */
     Submitter(WebSocketSession socket, RemoteEndpoint.Basic remote, Submitters submitters, @Nullable String keys) {
@@ -165,7 +165,7 @@ final class Submitter implements EndingWebSocket {
             }
             submit(new ValueBatch(batch.number(), labeled), format);
         } catch (IllegalArgumentException e) {
-            refuse(batch.number(), batch.values().size(), beyondBound(e));
+            refuse(batch.number(), batch.values().size(), ProblemException.badRequest(e));
         } catch (StreamCalls.ImpossibleException e) {
             refuse(batch.number(), batch.values().size(), AppendProblems.of(e.outcome()));
         }
@@ -181,14 +181,10 @@ final class Submitter implements EndingWebSocket {
                         outcome -> outcomes.add(OutcomeRun.of(number, outcome)), room);
             }
         } catch (IllegalArgumentException e) {
-            refuse(number, 1, beyondBound(e));
+            refuse(number, 1, ProblemException.badRequest(e));
         } catch (ProblemException e) {
             refuse(number, 1, e);
         }
-    }
-
-    private static ProblemException beyondBound(IllegalArgumentException why) {
-        return ProblemException.badRequest(String.valueOf(why.getMessage()));
     }
 
     private void refuse(long number, int count, ProblemException problem) throws InterruptedException {

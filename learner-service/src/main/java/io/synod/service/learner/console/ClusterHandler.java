@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Answers {@link NodeApi#CLUSTER} with the cluster as this learner can see it, for the console. */
-public final class ClusterHandler implements Handler {
+public record ClusterHandler(ClusterView view, String name, Supplier<Membership> membership, String self,
+        Abilities abilities, IntSupplier subscribers) implements Handler {
 
     /**
      * What this learner may do, as it is configured.
@@ -23,23 +24,6 @@ public final class ClusterHandler implements Handler {
      * @param subscribersMax how many may read the log here
      */
     public record Abilities(boolean canTrim, IntSupplier clientServices, int subscribersMax) {}
-
-    private final ClusterView view;
-    private final String name;
-    private final Supplier<Membership> membership;
-    private final String self;
-    private final Abilities abilities;
-    private final IntSupplier subscribers;
-
-    public ClusterHandler(ClusterView view, String name, Supplier<Membership> membership, String self,
-            Abilities abilities, IntSupplier subscribers) {
-        this.view = view;
-        this.name = name;
-        this.membership = membership;
-        this.self = self;
-        this.abilities = abilities;
-        this.subscribers = subscribers;
-    }
 
     @Override
     public void answer(Request request) throws IOException, InterruptedException {

@@ -1,6 +1,5 @@
 package io.synod.node.api;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.http.Call;
 import io.synod.node.http.Handler;
 import io.synod.node.http.Request;
@@ -58,7 +57,7 @@ record BudgetedAnswers(ReaderBudget budget, String mediaType, Maker maker) imple
             var unused = hold.reserve();
         } catch (ProblemException e) {
             // Released libraries repeat these calls after the status 503, and not after 429.
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, String.valueOf(e.getMessage()));
+            throw ProblemException.unavailable(String.valueOf(e.getMessage()));
         }
     }
 

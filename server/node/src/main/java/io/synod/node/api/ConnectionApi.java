@@ -6,7 +6,6 @@ import static io.synod.node.http.Parameter.text;
 import static io.synod.node.http.Parameter.texts;
 import static io.synod.protocol.RoleType.LEARNER;
 
-import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.key.HttpRole;
 import io.synod.connection.Multiplexer;
@@ -76,7 +75,7 @@ public final class ConnectionApi {
         } catch (IOException e) {
             String doubt = String.valueOf(e.getMessage());
             if (name.startsWith(ObjectLayout.SKIPS)) {
-                throw ProblemException.unavailable(ProblemType.UNAVAILABLE, doubt);
+                throw ProblemException.unavailable(doubt);
             }
             byte[] text = doubt.getBytes(StandardCharsets.UTF_8);
             return ByteBuffer.allocate(2 * Long.BYTES + text.length).put(2 * Long.BYTES, text).array();

@@ -150,7 +150,7 @@ record ConsumerRequest(Request request, LearnerPart learner) {
             return new ConsumerFault(value(), request.text("stream"), request.text("error"), request.flag("hung"),
                     Math.max(1, Objects.requireNonNullElse(request.integer("attempts"), 1)));
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+            throw ProblemException.badRequest(e);
         }
     }
 

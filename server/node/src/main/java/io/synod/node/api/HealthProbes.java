@@ -35,9 +35,13 @@ public final class HealthProbes {
             default -> throw ProblemException.notFound(ProblemType.NOT_FOUND,
                     "the groups of health are liveness, readiness and member");
         };
-        Health health = new Health(isUp ? "UP" : group.equals("liveness") ? "DOWN" : "OUT_OF_SERVICE", null, null);
+        write(isUp ? "UP" : group.equals("liveness") ? "DOWN" : "OUT_OF_SERVICE", isUp, request);
+    }
+
+    /** Answers a probe with the status of its group of health. */
+    public static void write(String status, boolean isUp, Request request) throws IOException {
         // A probe gets its status whatever it accepts.
-        byte[] json = RecordJson.bytes(health);
+        byte[] json = RecordJson.bytes(new Health(status, null, null));
         request.begin(isUp ? HttpURLConnection.HTTP_OK : HttpURLConnection.HTTP_UNAVAILABLE, Call.JSON, json.length)
                 .write(json);
     }

@@ -149,7 +149,7 @@ final class ValueLines extends ValueMaker {
                 if (!hasMore && end == null && paused != null) {
                     writeProblem(log.availability().lacksRoom()
                             ? new ProblemException(INSUFFICIENT_STORAGE, ProblemType.NO_ROOM, paused)
-                            : ProblemException.unavailable(ProblemType.UNAVAILABLE, paused));
+                            : ProblemException.unavailable(paused));
                     return;
                 }
             }

@@ -17,7 +17,6 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -169,12 +168,6 @@ public final class ChannelExchange implements Exchange {
     @Override
     public @Nullable String requestHeader(String name) {
         return head.headers().get(name);
-    }
-
-    @Override
-    public List<String> requestHeaders(String name) {
-        String value = requestHeader(name);
-        return value == null ? List.of() : List.of(value);
     }
 
     @Override

@@ -86,7 +86,7 @@ public final class Connections implements AutoCloseable {
             throw ProblemException.badRequest("this WebSocket needs the subprotocol " + Multiplexer.PROTOCOL);
         }
         if (isClosed) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this node is stopping");
+            throw ProblemException.unavailable("this node is stopping");
         }
         // Libraries on UDP must leave places to the applications that have no other way.
         int places = offered.contains(Multiplexer.OPTIONAL) ? CONNECTIONS_MAX / 2 : CONNECTIONS_MAX;

@@ -184,7 +184,7 @@ public final class CallServer {
         } catch (RecordDamagedException e) {
             refusal = ReadProblems.damaged(e);
         } catch (InterruptedException e) {
-            refusal = ProblemException.unavailable(ProblemType.UNAVAILABLE, "this node is stopping");
+            refusal = ProblemException.unavailable("this node is stopping");
         } catch (IOException e) {
             if (exchange.status() != 0) {
                 throw e;

@@ -44,7 +44,10 @@ public interface Exchange extends PeerExchange {
     String host();
 
     /** Returns each value of a header of the request. */
-    List<String> requestHeaders(String name);
+    default List<String> requestHeaders(String name) {
+        String value = requestHeader(name);
+        return value == null ? List.of() : List.of(value);
+    }
 
     /** Returns the length in bytes that the request announces for its body, or {@link #UNKNOWN_LENGTH}. */
     long requestBytes();

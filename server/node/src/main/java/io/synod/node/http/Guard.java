@@ -69,19 +69,11 @@ public final class Guard {
     }
 
     /**
-     * Makes the guard of a service.
+     * Makes the guard of a service, which may take a second kind of token. Anyone may make every call only if both
+     * {@code tokens} and {@code verifier} are null.
      *
-     * @param tokens null if anyone may make every call
      * @param origins the origins, beside the service's own, whose pages may write; their hosts are allowed too
      * @param ownHosts the names by which the nodes of the cluster are called
-     */
-    public static Guard ofService(@Nullable TokenRegistry tokens, List<String> origins, Collection<String> ownHosts) {
-        return ofService(tokens, null, origins, ownHosts);
-    }
-
-    /**
-     * Makes the guard of a service that may take a second kind of token. Anyone may make every call only if both
-     * {@code tokens} and {@code verifier} are null.
      */
     public static Guard ofService(@Nullable TokenRegistry tokens, @Nullable TokenVerifier verifier,
             List<String> origins, Collection<String> ownHosts) {

@@ -1,6 +1,5 @@
 package io.synod.node.learner;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.Learner;
 import io.synod.learner.state.LogState;
@@ -86,7 +85,7 @@ public record ServedCalls(ReadIndexes readIndexes, Relays relays, KeyLookup keys
                     : RetentionLimits.NONE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the node is about to end");
+            throw ProblemException.unavailable("the node is about to end");
         }
     }
 }

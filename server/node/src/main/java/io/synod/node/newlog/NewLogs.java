@@ -209,7 +209,7 @@ public final class NewLogs {
                 next.continuation());
         core.loop().stop();
         if (!core.loop().awaitEnd(HALT_NANOS_MAX)) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the loop does not end: restart this service");
+            throw ProblemException.unavailable("the loop does not end: restart this service");
         }
         haltedFor = next;
     }

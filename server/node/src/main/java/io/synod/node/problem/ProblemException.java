@@ -57,9 +57,24 @@ public final class ProblemException extends RuntimeException {
         return new ProblemException(HttpURLConnection.HTTP_UNAVAILABLE, type, detail);
     }
 
+    /** Returns a problem for input that the cause has refused. */
+    public static ProblemException badRequest(Exception cause) {
+        return badRequest(String.valueOf(cause.getMessage()));
+    }
+
+    /** Refuses a call with status 503 and the general type of problem. */
+    public static ProblemException unavailable(String detail) {
+        return unavailable(ProblemType.UNAVAILABLE, detail);
+    }
+
     /** Refuses a call that the node's loop did not take or answer, with status 503. */
     public static ProblemException unavailable(LoopUnavailableException cause) {
-        return unavailable(ProblemType.UNAVAILABLE, String.valueOf(cause.getMessage()));
+        return unavailable(String.valueOf(cause.getMessage()));
+    }
+
+    /** Returns a problem that leaves open whether the request takes effect. */
+    public static ProblemException unknown(String detail) {
+        return new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN, detail);
     }
 
     /** Adds a member to the problem, for programs, and returns this exception. */

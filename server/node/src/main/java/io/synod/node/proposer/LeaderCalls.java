@@ -8,7 +8,6 @@ import io.synod.proposer.HandOverEnded;
 import io.synod.proposer.Proposer;
 import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
-import java.net.HttpURLConnection;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -54,8 +53,8 @@ public final class LeaderCalls implements OutputSink {
         HandOverEnded ended = core.call((nowNanos, effects) -> begin(id, answer, nowNanos));
         ended = ended != null ? ended : answer.poll(endNanosMax, TimeUnit.NANOSECONDS);
         if (ended == null || ended.result() == HandOverEnded.Result.NOT_ELECTED) {
-            throw new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN,
-                    ended == null ? "the node has stopped or hangs during the hand-over" : ended.inWords());
+            throw ProblemException
+                    .unknown(ended == null ? "the node has stopped or hangs during the hand-over" : ended.inWords());
         }
         if (ended.result() != HandOverEnded.Result.LEADS) {
             throw ProblemException.conflict(ProblemType.NOT_HANDED_OVER, ended.inWords());

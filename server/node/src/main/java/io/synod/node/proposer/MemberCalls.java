@@ -75,7 +75,7 @@ public record MemberCalls(NodeCore core, Proposer proposer, PeerDirectory peers,
         try {
             change = new MembershipChange(places(put), nodes(remove), phase1, phase2, level);
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+            throw ProblemException.badRequest(e);
         }
         audit.accept("put=" + change.put().stream().map(place -> place.node() + "=" + place.address()).toList()
                 + " remove=" + change.removed() + (level == null ? "" : " level=" + level)

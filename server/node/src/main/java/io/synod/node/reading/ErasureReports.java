@@ -2,7 +2,6 @@ package io.synod.node.reading;
 
 import io.synod.answer.ErasureList;
 import io.synod.answer.ErasurePreview;
-import io.synod.answer.ProblemType;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
@@ -79,8 +78,7 @@ public record ErasureReports(LearnerPart learner) {
         try {
             return learner.erasureRecord().page(after, limit);
         } catch (IOException e) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "this learner cannot read its record of erasures, so ask another: " + e);
+            throw ProblemException.unavailable("this learner cannot read its record of erasures, so ask another: " + e);
         }
     }
 

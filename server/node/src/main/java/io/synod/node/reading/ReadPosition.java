@@ -1,7 +1,6 @@
 package io.synod.node.reading;
 
 import io.synod.answer.JsonDoc;
-import io.synod.answer.ProblemType;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.problem.ProblemException;
@@ -43,8 +42,8 @@ public record ReadPosition(String log, long instance) {
             return null;
         }
         if (!readIndex.logId().equals(log)) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "this learner has changed to log " + log + " during the read; ask again");
+            throw ProblemException
+                    .unavailable("this learner has changed to log " + log + " during the read; ask again");
         }
         return readIndex.instance();
     }

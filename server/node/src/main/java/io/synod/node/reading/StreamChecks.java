@@ -91,8 +91,7 @@ public final class StreamChecks {
     public void awaitPresent() throws InterruptedException {
         var unused = calls.readIndexes().await(ReadPosition.WAIT_MILLIS_DEFAULT);
         if (!log.await(() -> log.last() > 0, BEGIN_NANOS, scheduler)) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "the log has not begun yet: no proposer has led");
+            throw ProblemException.unavailable("the log has not begun yet: no proposer has led");
         }
     }
 
@@ -121,7 +120,7 @@ public final class StreamChecks {
         try {
             return calls.keys().find(KeyFindings.keysIn(body.readNBytes(KeyFindings.QUESTION_BYTES_MAX + 1))).toBytes();
         } catch (IllegalArgumentException e) {
-            throw ProblemException.badRequest(String.valueOf(e.getMessage()));
+            throw ProblemException.badRequest(e);
         }
     }
 

@@ -14,7 +14,6 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.runtime.loop.LoopUnavailableException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -117,8 +116,8 @@ public record StreamErasures(LearnerPart learner) {
                             + " upgrade'. Nothing is erased.");
             case OVERLOADED -> throw ProblemException
                     .overloaded("too many erasures wait at this learner. Nothing is erased; try again later.");
-            case UNKNOWN -> throw new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN,
-                    "this learner has not delivered the erasure: " + whyUndelivered()
+            case UNKNOWN ->
+                    throw ProblemException.unknown("this learner has not delivered the erasure: " + whyUndelivered()
                             + ". It may be decided, or may yet be; repeating the call with the same upTo is harmless.");
         };
     }

@@ -2,7 +2,6 @@ package io.synod.node.reading;
 
 import io.synod.answer.JsonDoc;
 import io.synod.answer.OmitsNull;
-import io.synod.answer.ProblemType;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
@@ -134,8 +133,8 @@ public record StreamPages(DeliveredLog log, StreamIndex index) {
     private StreamList list(NameRange range, int limit, Duration timeout) throws InterruptedException {
         StreamList list = index.list(range, limit, timeout);
         if (list == null) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "the index of streams is being built at this learner, and has reached instance "
+            throw ProblemException
+                    .unavailable("the index of streams is being built at this learner, and has reached instance "
                             + index.lastIndexed() + " of " + log.last() + "; ask again, or ask another learner");
         }
         return list;

@@ -30,7 +30,7 @@ class ChannelSubscriptionTests {
 
     private final DeliveredLog log = Logs.inMemory(8, 1_000);
     private final Subscribers subscribers = new Subscribers(log, new LogWatch(log), 10);
-    private final CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, List.of(), List.of()),
+    private final CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, null, List.of(), List.of()),
             List.of(new Binding(SUBSCRIBE, request -> ChannelSubscription.start(request, subscribers, log))));
 
     @Test

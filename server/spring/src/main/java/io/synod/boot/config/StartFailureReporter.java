@@ -30,13 +30,7 @@ import org.springframework.core.env.Environment;
  * since a wrong configuration is found before there is one.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
-final class StartFailureReporter implements SpringBootExceptionReporter {
-
-    private final @Nullable ConfigurableApplicationContext context;
-
-    StartFailureReporter(@Nullable ConfigurableApplicationContext context) {
-        this.context = context;
-    }
+record StartFailureReporter(@Nullable ConfigurableApplicationContext context) implements SpringBootExceptionReporter {
 
     @Override
     public boolean reportException(Throwable failure) {

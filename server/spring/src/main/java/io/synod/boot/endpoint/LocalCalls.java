@@ -26,7 +26,7 @@ public final class LocalCalls {
     /** @param bindings all handlers of this service */
     public LocalCalls(CallTable table, List<Binding> bindings) {
         this.bindings = List.copyOf(bindings);
-        this.server = new CallServer(table, Guard.ofService(null, List.of(), List.of()), bindings);
+        this.server = new CallServer(table, Guard.ofService(null, null, List.of(), List.of()), bindings);
     }
 
     /** Returns all handlers of this service, whatever the operator has restricted. */

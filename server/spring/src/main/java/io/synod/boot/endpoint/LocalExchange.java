@@ -8,7 +8,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +64,6 @@ final class LocalExchange implements Exchange {
     @Override
     public @Nullable String requestHeader(String name) {
         return null;
-    }
-
-    @Override
-    public List<String> requestHeaders(String name) {
-        return List.of();
     }
 
     @Override

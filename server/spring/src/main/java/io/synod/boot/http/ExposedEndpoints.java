@@ -119,12 +119,7 @@ public final class ExposedEndpoints {
     }
 
     private static @Nullable String rootOf(String tablePath) {
-        for (String root : ROOTS) {
-            if (isWithin(tablePath, root)) {
-                return root;
-            }
-        }
-        return null;
+        return ROOTS.stream().filter(root -> isWithin(tablePath, root)).findFirst().orElse(null);
     }
 
     private static boolean isWithin(String path, String root) {

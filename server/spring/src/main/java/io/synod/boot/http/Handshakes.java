@@ -3,16 +3,18 @@ package io.synod.boot.http;
 import io.synod.node.http.Binding;
 import io.synod.node.http.Call;
 import io.synod.node.http.Request;
-import io.synod.node.problem.ProblemException;
 import io.synod.node.sharing.Share;
+import jakarta.websocket.Session;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.ServerHttpRequest;
 import org.springframework.http.server.ServerHttpResponse;
 import org.springframework.web.socket.WebSocketHandler;
 import org.springframework.web.socket.WebSocketSession;
+import org.springframework.web.socket.adapter.NativeWebSocketSession;
 import org.springframework.web.socket.config.annotation.WebSocketHandlerRegistry;
 import org.springframework.web.socket.server.HandshakeInterceptor;
 
@@ -21,18 +23,6 @@ import org.springframework.web.socket.server.HandshakeInterceptor;
  * read becomes the attributes of the WebSocket's session. Thread-safe.
  */
 public final class Handshakes implements HandshakeInterceptor {
-
-    /** Reads a request for a WebSocket. */
-    @FunctionalInterface
-    public interface Admission {
-
-        /**
-         * Returns the attributes of the session.
-         *
-         * @throws ProblemException to refuse the request
-         */
-        Map<String, Object> admit(Request request);
-    }
 
     private static final String SHARE = "synod.share";
     private static final ScopedValue<Map<String, Object>> ADMITTED = ScopedValue.newInstance();
@@ -46,10 +36,14 @@ public final class Handshakes implements HandshakeInterceptor {
                 .setAllowedOrigins("*");
     }
 
-    /** Makes the handler of a call that is {@linkplain #register registered}. */
-    public static Binding bind(Call call, Admission admission) {
+    /**
+     * Makes the handler of a call that is {@linkplain #register registered}.
+     *
+     * @param admission returns the attributes of the session, or refuses the request with a ProblemException
+     */
+    public static Binding bind(Call call, Function<Request, Map<String, Object>> admission) {
         return new Binding(call, request -> {
-            Map<String, Object> attributes = new HashMap<>(admission.admit(request));
+            Map<String, Object> attributes = new HashMap<>(admission.apply(request));
             attributes.put(SHARE, request.share());
             attributes.put(HoldingHandler.HOLDS, request.holds());
             var _ = ScopedValue.where(ADMITTED, attributes).call(() -> {
@@ -74,4 +68,9 @@ public final class Handshakes implements HandshakeInterceptor {
     @Override
     public void afterHandshake(ServerHttpRequest request, ServerHttpResponse response, WebSocketHandler handler,
             @Nullable Exception exception) {}
+
+    /** Returns the container's own session, which has the settings that Spring does not offer. */
+    public static Session sessionOf(WebSocketSession socket) {
+        return Objects.requireNonNull(((NativeWebSocketSession) socket).getNativeSession(Session.class));
+    }
 }

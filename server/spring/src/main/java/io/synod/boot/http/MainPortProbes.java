@@ -1,14 +1,11 @@
 package io.synod.boot.http;
 
 import io.synod.answer.ProblemType;
-import io.synod.node.http.Call;
+import io.synod.node.api.HealthProbes;
 import io.synod.node.http.Handler;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
-import io.synod.node.schema.RecordJson;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.util.Map;
 import java.util.Set;
 import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
@@ -32,8 +29,6 @@ record MainPortProbes(HealthEndpoint health) implements Handler {
         }
         Status status = group.getStatus();
         boolean isDown = status.equals(Status.DOWN) || status.equals(Status.OUT_OF_SERVICE);
-        byte[] json = RecordJson.bytes(Map.of("status", status.getCode()));
-        request.begin(isDown ? HttpURLConnection.HTTP_UNAVAILABLE : HttpURLConnection.HTTP_OK, Call.JSON, json.length)
-                .write(json);
+        HealthProbes.write(status.getCode(), !isDown, request);
     }
 }

@@ -52,10 +52,6 @@ public record JwtSettings(String issuer, String audience, String claim, Map<Stri
      */
     public record KeySource(@Nullable URI url, @Nullable Path tokenFile, @Nullable Path caFile) {}
 
-    JwtSettings(String issuer, String audience, String claim) {
-        this(issuer, audience, claim, Map.of(), null, new KeySource(null, null, null));
-    }
-
     /**
      * Reads and checks the properties, without calling the provider. Returns null if no issuer is configured.
      *

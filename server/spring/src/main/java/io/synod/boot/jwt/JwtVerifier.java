@@ -72,7 +72,6 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
     private final JWTClaimsSetVerifier<SecurityContext> claimsVerifier;
     /** The callers by the hashes of their tokens. Each call shows its token again, and a signature is slow to check. */
     private final Map<String, Caller> verified = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Caller> eldest) {
@@ -200,7 +199,7 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
         key = signer(jwt);
         if (key == null) {
             throw areCurrent ? refused("no present key of the provider has signed it")
-                    : ProblemException.unavailable(ProblemType.UNAVAILABLE, "no known key has signed the JWT, and the"
+                    : ProblemException.unavailable("no known key has signed the JWT, and the"
                             + " provider's keys have not arrived; try again, or see this service's log output");
         }
         return key;

@@ -26,19 +26,12 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 /**
  * Fetches a provider's description and its keys. Nimbus's own retriever bounds only the time of each read, so an answer
  * that trickles could hold that retriever for days. This client follows no redirects.
+ *
+ * @param timeout for each of the two requests, up to the last byte of its answer
  */
-final class ProviderClient {
+record ProviderClient(JwtSettings settings, Duration timeout) {
 
     private static final int ANSWER_BYTES_MAX = 1 << 20;
-
-    private final JwtSettings settings;
-    private final Duration timeout;
-
-    /** @param timeout for each of the two requests, up to the last byte of its answer */
-    ProviderClient(JwtSettings settings, Duration timeout) {
-        this.settings = settings;
-        this.timeout = timeout;
-    }
 
     /** @throws IOException with the address that has failed, and the cause */
     JWKSet fetchKeys() throws IOException, InterruptedException {

@@ -1,7 +1,6 @@
 package io.synod.boot.udp;
 
 import io.synod.udp.DatagramBatch;
-import java.io.Serial;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.support.GenericMessage;
@@ -10,8 +9,6 @@ import org.springframework.messaging.support.GenericMessage;
 final class BatchMessages {
 
     private static final class NoHeaders extends MessageHeaders {
-        @Serial
-        private static final long serialVersionUID = 1L;
 
         NoHeaders() {
             super(null, ID_VALUE_NONE, -1L);

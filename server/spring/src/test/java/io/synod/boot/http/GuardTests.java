@@ -59,7 +59,7 @@ class GuardTests {
         TokenRegistry tokens = checkHost ? null
                 : new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens", token)), System::nanoTime);
         List<String> origins = List.of("https://console.example");
-        Guard guard = Guard.ofService(tokens, origins, List.of("learner-0.synod.internal"));
+        Guard guard = Guard.ofService(tokens, null, origins, List.of("learner-0.synod.internal"));
         new CallFilter(new CallServer(Api.TABLE, guard, List.of()), origins, ExposedEndpoints.NONE).doFilter(request,
                 response,
                 new MockFilterChain());
@@ -128,7 +128,8 @@ class GuardTests {
         request.addHeader("Authorization", "Bearer " + "secret".repeat(8));
         String token = new HttpToken("ops", HttpRole.OPERATOR, HttpToken.hashOf("secret".repeat(8))).entry();
         Guard guard = Guard.ofService(
-                new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens", token)), nanos::get), List.of(),
+                new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens", token)), nanos::get), null,
+                List.of(),
                 List.of());
         Binding trim = new Binding(Objects.requireNonNull(Api.TABLE.find("POST", "/actuator/trim")), allowed -> {
             allowed.audit("instance=100");

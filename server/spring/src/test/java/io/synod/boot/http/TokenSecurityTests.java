@@ -34,7 +34,7 @@ class TokenSecurityTests {
     private final Guard guard = Guard.ofService(new TokenRegistry(PropertyValues.of(Map.of("paxos.security.tokens",
             String.join(",", entry("app", HttpRole.READER, READER), entry("feed", HttpRole.SUBMITTER, SUBMITTER),
                     entry("ops", HttpRole.OPERATOR, OPERATOR)))),
-            System::nanoTime), List.of(), List.of());
+            System::nanoTime), null, List.of(), List.of());
     private final CallFilter chain =
             new CallFilter(new CallServer(Api.TABLE, guard, List.of()), List.of(), ExposedEndpoints.NONE);
 

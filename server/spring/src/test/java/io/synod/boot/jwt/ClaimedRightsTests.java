@@ -110,7 +110,8 @@ class ClaimedRightsTests {
     }
 
     private static ClaimedRights read(String json, String claim) throws ParseException {
-        return ClaimedRights.of(new TokenWords(new JwtSettings("http://localhost", "synod", claim))
+        return ClaimedRights.of(new TokenWords(new JwtSettings("http://localhost", "synod", claim, Map.of(), null,
+                new JwtSettings.KeySource(null, null, null)))
                 .of(new JWTClaimsSet.Builder(JWTClaimsSet.parse(json)).audience("synod").subject("ada").build()));
     }
 }

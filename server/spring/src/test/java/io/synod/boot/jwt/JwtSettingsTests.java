@@ -19,7 +19,8 @@ class JwtSettingsTests {
     @ParameterizedTest
     @ValueSource(strings = {"https://id.example/realms/a ", "http://localhost:80/", "http://127.0.0.1", "http://[::1]"})
     void anIssuerHasTlsOrIsOnTheLoopback(String issuer) {
-        assertThat(with("jwt.issuer", issuer)).isEqualTo(new JwtSettings(issuer.strip(), "synod", "roles"));
+        assertThat(with("jwt.issuer", issuer)).isEqualTo(new JwtSettings(issuer.strip(), "synod", "roles", Map.of(),
+                null, new JwtSettings.KeySource(null, null, null)));
     }
 
     @ParameterizedTest
@@ -53,10 +54,12 @@ class JwtSettingsTests {
 
     @Test
     void keysComeWithoutTlsOnlyFromTheLoopbackForAnIssuerThere() {
-        JwtSettings remote = new JwtSettings("https://id.example", "synod", "roles");
+        JwtSettings remote = new JwtSettings("https://id.example", "synod", "roles", Map.of(), null,
+                new JwtSettings.KeySource(null, null, null));
         assertThat(remote.mayFetchKeysFrom("https://keys.example/set?app=1")).isTrue();
         assertThat(remote.mayFetchKeysFrom("http://localhost/set")).isFalse();
-        JwtSettings local = new JwtSettings("http://localhost", "synod", "roles");
+        JwtSettings local = new JwtSettings("http://localhost", "synod", "roles", Map.of(), null,
+                new JwtSettings.KeySource(null, null, null));
         assertThat(local.mayFetchKeysFrom("http://localhost/set")).isTrue();
         assertThat(local.mayFetchKeysFrom("http://keys.example/set")).isFalse();
     }

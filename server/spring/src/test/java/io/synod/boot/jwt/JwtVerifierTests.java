@@ -65,7 +65,8 @@ class JwtVerifierTests {
             0);
     /** The issuer ends in a slash, as those of Auth0 do. */
     private final JwtSettings settings =
-            new JwtSettings("http://127.0.0.1:" + provider.getAddress().getPort() + "/", "synod", "roles");
+            new JwtSettings("http://127.0.0.1:" + provider.getAddress().getPort() + "/", "synod", "roles", Map.of(),
+                    null, new JwtSettings.KeySource(null, null, null));
     private final ECKey first = key("first");
     private final ECKey second = key("second");
     private final AtomicInteger fetches = new AtomicInteger();

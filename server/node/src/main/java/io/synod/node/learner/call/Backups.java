@@ -117,7 +117,7 @@ public final class Backups {
     }
 
     /**
-     * Reads all that is stored, and heals what can be healed, so that a restart meets no unknown damage.
+     * Reads all that is stored, and repairs what it can, so that a restart meets no unknown damage.
      *
      * @throws ProblemException if that fails
      */
@@ -128,7 +128,7 @@ public final class Backups {
                 inspection.awaitHealing();
             }
         } catch (IOException e) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the check failed: " + e.getMessage());
+            throw ProblemException.unavailable("the check failed: " + e.getMessage());
         }
     }
 
@@ -167,7 +167,7 @@ public final class Backups {
         } catch (IOException e) {
             drop(copy);
             throw e instanceof UnsoundException ? damaged(String.valueOf(e.getMessage()))
-                    : ProblemException.unavailable(ProblemType.UNAVAILABLE, "the copy failed: " + e.getMessage());
+                    : ProblemException.unavailable("the copy failed: " + e.getMessage());
         }
         String holes = manifest.holes();
         if (holes != null && !withHoles) {
@@ -207,7 +207,7 @@ public final class Backups {
     private void awaitErasures() throws InterruptedException {
         long last = log.last();
         if (!log.await(() -> log.erasedThrough() >= last, ERASURE_MAX.toNanos(), scheduler)) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this learner is still carrying out an erasure,"
+            throw ProblemException.unavailable("this learner is still carrying out an erasure,"
                     + " and a copy would have the erased values: ask again later");
         }
     }

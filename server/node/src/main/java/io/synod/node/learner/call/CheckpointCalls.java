@@ -105,7 +105,7 @@ public final class CheckpointCalls {
             requireLog(named);
         }
         if (closed.get()) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this learner is stopping");
+            throw ProblemException.unavailable("this learner is stopping");
         }
         if (!written.add(name)) {
             throw ProblemException.overloaded("another checkpoint is being stored under this name");

@@ -15,7 +15,6 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.runtime.thread.Scheduler;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -162,8 +161,7 @@ public record ConsumerCalls(Consumers consumers, OwnAppends appends, QuietRenewa
     private boolean submit(AtomicAppend append, long holdNanos, long endNanos) throws InterruptedException {
         int level = consumers.ask(state -> state.position() == 0 ? 0 : state.nextLevel());
         if (level == 0) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "the log has not begun yet: no proposer has led");
+            throw ProblemException.unavailable("the log has not begun yet: no proposer has led");
         }
         if (level < Levels.OWNERSHIP) {
             throw ProblemException.conflict(ProblemType.NOT_UPGRADED, "the log is at protocol level " + level
@@ -173,10 +171,10 @@ public record ConsumerCalls(Consumers consumers, OwnAppends appends, QuietRenewa
                 : OwnAppends.Verdict.UNKNOWN) {
             case HOLDS -> true;
             case FAILS -> false;
-            case TOO_LARGE -> throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the change has "
+            case TOO_LARGE -> throw ProblemException.unavailable("the change has "
                     + append.toBytes().length() + " bytes, which is more than the cluster allows a value");
-            case UNKNOWN -> throw new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN,
-                    "this learner has not delivered the change within " + CALL_MILLIS
+            case UNKNOWN ->
+                    throw ProblemException.unknown("this learner has not delivered the change within " + CALL_MILLIS
                             + " ms. It may be decided, or may yet be; repeat the call.");
         };
     }

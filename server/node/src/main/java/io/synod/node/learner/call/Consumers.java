@@ -79,8 +79,7 @@ public record Consumers(Learner learner, Loop loop, DeliveredLog log, StreamInde
         try {
             return scheduler.await(loop.call((now, effects) -> question.apply(now)), TimeUnit.SECONDS.toNanos(5));
         } catch (ExecutionException | TimeoutException | LoopUnavailableException e) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "the learner does not answer: " + e.getMessage());
+            throw ProblemException.unavailable("the learner does not answer: " + e.getMessage());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.synod.node.learner.call;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.Learner;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.ObjectHistory;
@@ -46,8 +45,7 @@ public final class LogStates {
      */
     public byte[] newest() throws IOException, InterruptedException {
         if (log.availability().isSuspect() || !log.logId().isKnown()) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "this learner delivers no log that can be followed");
+            throw ProblemException.unavailable("this learner delivers no log that can be followed");
         }
         LearnerSnapshot state = build();
         ByteBuffer answer = ByteBuffer.allocate(2 * Long.BYTES + state.state().length());
@@ -62,8 +60,7 @@ public final class LogStates {
      */
     public @Nullable ObjectHistory historyOf(String object) {
         if (log.availability().isSuspect() || !log.logId().isKnown() || log.hasFormerName()) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "this learner delivers no log that can be followed");
+            throw ProblemException.unavailable("this learner delivers no log that can be followed");
         }
         try {
             return loop.<@Nullable ObjectHistory>call((now, effects) -> role.logState().historyOf(object, role.logId()),
@@ -80,8 +77,7 @@ public final class LogStates {
         try {
             return states.forClientsAt(log.last());
         } catch (PositionGoneException e) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "the state cannot be built now: " + e.getMessage());
+            throw ProblemException.unavailable("the state cannot be built now: " + e.getMessage());
         } finally {
             building.release();
         }

@@ -78,7 +78,8 @@ public final class OwnAppends {
             if (present.compareAndSet(last, next)) {
                 try {
                     Digest secret = new Digest(random.nextLong(), random.nextLong());
-                    var unused = relays.claim(new SessionClaim(secret, LogId.UNKNOWN, null, 0, 0), next::onOutput);
+                    var unused =
+                            relays.claim(new SessionClaim(secret, LogId.UNKNOWN, null, 0, 0, false), next::onOutput);
                 } catch (InterruptedException e) {
                     next.isOver = true;
                     throw e;

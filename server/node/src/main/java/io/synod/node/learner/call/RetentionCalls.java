@@ -11,7 +11,6 @@ import io.synod.node.policy.retention.LogExtent;
 import io.synod.node.problem.ProblemException;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.thread.Scheduler;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -116,8 +115,7 @@ public final class RetentionCalls {
     public RetentionStatus set(RetentionLimits limits, boolean mayLower) throws InterruptedException {
         KeptRetention kept = durable();
         if (!changing.tryAcquire()) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "another change of retention waits at this learner; try again later");
+            throw ProblemException.unavailable("another change of retention waits at this learner; try again later");
         }
         try {
             long deadlineNanos = scheduler.nanoTime() + DECISION_WAIT.toNanos();
@@ -149,14 +147,14 @@ public final class RetentionCalls {
         KeptRetention kept = durable();
         CompletableFuture<Boolean> isDecided = new CompletableFuture<>();
         if (!loop.execute((now, effects) -> kept.order(limits.toChosen(), revision, isDecided))) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "the learner cannot take the change: its queue is full, or its loop has ended");
+            throw ProblemException
+                    .unavailable("the learner cannot take the change: its queue is full, or its loop has ended");
         }
         try {
             return scheduler.await(isDecided, Math.max(0, deadlineNanos - scheduler.nanoTime()));
         } catch (ExecutionException | TimeoutException e) {
-            throw new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN,
-                    "this learner has not delivered the change within " + DECISION_WAIT.toSeconds()
+            throw ProblemException
+                    .unknown("this learner has not delivered the change within " + DECISION_WAIT.toSeconds()
                             + " s. It may be decided, or may yet be; repeating the call is harmless.");
         } finally {
             if (!isDecided.isDone()) {

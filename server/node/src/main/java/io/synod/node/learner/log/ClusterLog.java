@@ -1,6 +1,5 @@
 package io.synod.node.learner.log;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.policy.retention.KeptBeginning;
 import io.synod.node.problem.ProblemException;
@@ -96,11 +95,10 @@ public record ClusterLog(DeliveredLog log) {
 
     private ProblemException refusal(long heldFrom) {
         long first = first();
-        return ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                "this learner holds the log only from instance " + heldFrom + ", and "
-                        + (first == KeptBeginning.UNKNOWN ? "a member that has not answered may keep more"
-                                : "the cluster keeps it from " + first)
-                        + "; ask another learner")
+        return ProblemException.unavailable("this learner holds the log only from instance " + heldFrom + ", and "
+                + (first == KeptBeginning.UNKNOWN ? "a member that has not answered may keep more"
+                        : "the cluster keeps it from " + first)
+                + "; ask another learner")
                 .with("firstInstance", heldFrom).elsewhere();
     }
 

@@ -1,6 +1,5 @@
 package io.synod.node.learner.log;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.record.LogPart;
@@ -333,8 +332,7 @@ public final class DeliveredLog {
         }
         if (delivered == null && availability.isClosing() && instance >= first()) {
             // A reader that is told that its position is gone would not come back after the restart.
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "instance " + instance + " cannot be read, since the node has ended");
+            throw ProblemException.unavailable("instance " + instance + " cannot be read, since the node has ended");
         }
         if (delivered == null) {
             throw new PositionGoneException(LogPosition.atStartOf(instance), first(), sources.newestCheckpoint(),

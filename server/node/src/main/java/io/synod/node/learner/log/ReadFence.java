@@ -1,6 +1,5 @@
 package io.synod.node.learner.log;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.problem.ProblemException;
 
 /**
@@ -35,7 +34,7 @@ public final class ReadFence {
                 log.sources().requireEpoch(consumer, epoch);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "the read was interrupted");
+                throw ProblemException.unavailable("the read was interrupted");
             }
             checkedThrough = Math.max(instance, last);
         }

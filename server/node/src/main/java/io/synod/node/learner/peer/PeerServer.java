@@ -223,7 +223,7 @@ public final class PeerServer {
         try {
             spans = record.spans(after, through, ERASURES_MAX);
         } catch (IOException e) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "its erasures cannot be read: " + e);
+            throw ProblemException.unavailable("its erasures cannot be read: " + e);
         }
         writeLines(spans.stream().map(ErasureLines::of), exchange);
     }
@@ -238,7 +238,7 @@ public final class PeerServer {
         writeChecked(() -> log.origins().offer(new StreamOrigins.Gap(first, last)), exchange);
     }
 
-    /** Writes the end of a range as a {@link LogPart}, for a learner that heals. */
+    /** Writes the end of a range as a {@link LogPart}, for a learner that repairs its log. */
     public void records(long first, long last, long bytesMax, PeerExchange exchange) throws IOException {
         if (first < 1 || last < first) {
             throw ProblemException.badRequest("first and last must be instances from 1, in ascending order");

@@ -1,6 +1,5 @@
 package io.synod.node.learner.repair;
 
-import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
@@ -18,7 +17,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks and heals the data of a learner with a disk at once, for a backup or a recovery, which cannot wait for the
+ * Checks and repairs the data of a learner with a disk at once, for a backup or a recovery, which cannot wait for the
  * scrub. Thread-safe.
  *
  * @param fetcher null if the learner calls no peers
@@ -72,7 +71,7 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         }
         repairer.await(() -> !isHealing(), HEALING_MAX);
         if (!holdings.census().returning().isEmpty()) {
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE, "this learner is still rebuilding its store");
+            throw ProblemException.unavailable("this learner is still rebuilding its store");
         }
         InstanceRanges holes =
                 store.damage() == null ? InstanceRanges.NONE : maintenance.call(store.healing()::mendHoles);

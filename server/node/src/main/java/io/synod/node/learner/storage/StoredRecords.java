@@ -1,6 +1,5 @@
 package io.synod.node.learner.storage;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.record.LogRecords;
@@ -204,8 +203,7 @@ final class StoredRecords {
     private static void requireDamage(long instance, IOException cause) {
         if (cause instanceof ResourceExhaustedException) {
             // A read may have to open a file. The store is intact if the process has too many open files for that.
-            throw ProblemException.unavailable(ProblemType.UNAVAILABLE,
-                    "instance " + instance + " cannot be read now: " + cause.getMessage());
+            throw ProblemException.unavailable("instance " + instance + " cannot be read now: " + cause.getMessage());
         }
     }
 
