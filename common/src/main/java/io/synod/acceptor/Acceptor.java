@@ -48,7 +48,6 @@ import io.synod.role.Effects;
 import io.synod.role.Links;
 import io.synod.role.Role;
 import io.synod.role.Sender;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.random.RandomGenerator;
@@ -543,7 +542,7 @@ public class Acceptor implements Role {
         // Ignore a request for envelopes (batches without their values) below the protocol level Levels.ENVELOPES,
         // because lower levels have no envelopes. Send whole batches instead.
         ResendRequest served = hasLevel(Levels.ENVELOPES) ? request
-                : new ResendRequest(request.first(), request.last(), request.values());
+                : new ResendRequest(request.first(), request.last(), request.values(), false);
         // On a slow line, a long answer would hold up the accepts that the learner's replica gets over the same link.
         int linkBytes = hasLevel(Levels.LINKS) ? ResendRequest.LINK_ANSWER_BYTES : 0;
         int bytesMax = Math.min(Math.max(settings.replyBytesMax(), linkBytes), links.to(from.node()).backlogBytes());
@@ -685,10 +684,8 @@ public class Acceptor implements Role {
 
     /** Returns the state as it is now. */
     public AcceptorView view(long nowNanos) {
-        List<AcceptorView.Registered> registered = new ArrayList<>();
-        for (Registration registration : registrations.all()) {
-            registered.add(new AcceptorView.Registered(registration.node().toString(), registration.batches()));
-        }
+        List<AcceptorView.Registered> registered = registrations.all().stream()
+                .map(one -> new AcceptorView.Registered(one.node().toString(), one.batches())).toList();
         return new AcceptorView(settings.id(), formation.status(), formation.reason(), formation.own(),
                 formation.noted(), formation.logId(), promised, leader.ballot(), leader.silentMicros(nowNanos),
                 watermark, accepted.trimPoint(), trimming.asked(), trimming.excluded(),

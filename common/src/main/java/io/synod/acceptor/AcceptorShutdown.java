@@ -1,8 +1,8 @@
 package io.synod.acceptor;
 
-import io.synod.acceptor.Registrations.Registration;
 import io.synod.acceptor.setup.AcceptorSettings;
 import io.synod.protocol.Levels;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Leaving;
 import io.synod.role.Effects;
@@ -42,12 +42,8 @@ final class AcceptorShutdown {
     }
 
     private boolean isSourceOfOthers() {
-        for (Registration registration : registrations.all()) {
-            if (registration.batches() && !registration.node().equals(settings.layout().acceptor(settings.id()))) {
-                return true;
-            }
-        }
-        return false;
+        NodeId own = settings.layout().acceptor(settings.id());
+        return registrations.all().stream().anyMatch(one -> one.batches() && !one.node().equals(own));
     }
 
     boolean isOver(long nowNanos) {

@@ -2,10 +2,8 @@ package io.synod.acceptor;
 
 import io.synod.protocol.Ids;
 import io.synod.protocol.StorageId;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
  * Tracks how far each configured learner has reported its log to be durable, and how far learners have asked to trim
@@ -98,38 +96,24 @@ final class LearnerReports {
 
     /** Returns how many of some learners were heard within the last {@code nanos}. */
     int heardWithin(Ids among, long nanos, long nowNanos) {
-        int heard = 0;
-        for (int learner = 0; learner < among.end(); learner++) {
-            heard += among.contains(learner) && silentNanos(learner, nowNanos) < nanos ? 1 : 0;
-        }
-        return heard;
+        return (int) among.stream().filter(learner -> silentNanos(learner, nowNanos) < nanos).count();
     }
 
     /** Returns the learners that have a disk, as far as this acceptor knows. */
     Ids withDisks() {
-        List<Integer> ids = new ArrayList<>();
-        for (int learner = 0; learner < learners.end(); learner++) {
-            StorageId store = storageIds[learner];
-            if (learners.contains(learner) && (store.isKnown() ? !store.isInMemory() : presumesDisks)) {
-                ids.add(learner);
-            }
-        }
-        return Ids.of(ids);
+        return Ids.of(learners.stream()
+                .filter(learner -> storageIds[learner].isKnown() ? !storageIds[learner].isInMemory() : presumesDisks)
+                .boxed().toList());
     }
 
     /** Returns whether any learner has reported that it has no disk. */
     boolean isAnyInMemory() {
-        for (int learner = 0; learner < learners.end(); learner++) {
-            if (learners.contains(learner) && storageIds[learner].isInMemory()) {
-                return true;
-            }
-        }
-        return false;
+        return learners.stream().anyMatch(learner -> storageIds[learner].isInMemory());
     }
 
     /** Returns whether trimming waits for any of some learners. */
     boolean awaitsAny(Ids among) {
-        return IntStream.range(0, among.end()).anyMatch(learner -> among.contains(learner) && !excluded[learner]);
+        return among.stream().anyMatch(learner -> !excluded[learner]);
     }
 
     /** Stops waiting for a learner until it is heard again. */
@@ -139,13 +123,7 @@ final class LearnerReports {
 
     /** The ids of the learners that trimming does not wait for, by rising id. */
     List<Integer> excluded() {
-        List<Integer> ids = new ArrayList<>();
-        for (int learner = 0; learner < learners.end(); learner++) {
-            if (excluded[learner] && learners.contains(learner)) {
-                ids.add(learner);
-            }
-        }
-        return ids;
+        return learners.stream().filter(learner -> excluded[learner]).boxed().toList();
     }
 
     /**
@@ -154,14 +132,9 @@ final class LearnerReports {
      * been silent for {@code silentNanosMin}.
      */
     List<Integer> below(long instance, long nowNanos, long silentNanosMin) {
-        List<Integer> ids = new ArrayList<>();
-        for (int learner = 0; learner < learners.end(); learner++) {
-            boolean isKnown = storageIds[learner].isKnown() || silentNanos(learner, nowNanos) >= silentNanosMin;
-            if (durable[learner] < instance && isKnown && learners.contains(learner)) {
-                ids.add(learner);
-            }
-        }
-        return ids;
+        return learners.stream().filter(learner -> durable[learner] < instance)
+                .filter(learner -> storageIds[learner].isKnown() || silentNanos(learner, nowNanos) >= silentNanosMin)
+                .boxed().toList();
     }
 
     /** Records that a learner has asked to trim everything at or below an instance. */
@@ -196,10 +169,6 @@ final class LearnerReports {
 
     /** The instance up to which each configured learner holds the log durably, by learner id; 0 if it is not known. */
     List<Long> durable() {
-        List<Long> list = new ArrayList<>(learners.end());
-        for (int learner = 0; learner < learners.end(); learner++) {
-            list.add(durable[learner]);
-        }
-        return list;
+        return Arrays.stream(durable, 0, learners.end()).boxed().toList();
     }
 }

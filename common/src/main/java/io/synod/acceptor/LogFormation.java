@@ -17,7 +17,7 @@ import io.synod.protocol.message.Form;
 import io.synod.protocol.message.FormReply;
 import io.synod.role.Effects;
 import io.synod.role.Invariant;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -159,11 +159,7 @@ final class LogFormation {
 
     /** The storage ids known, by acceptor id. */
     List<StorageId> noted() {
-        List<StorageId> list = new ArrayList<>(peers.length);
-        for (Peer peer : peers) {
-            list.add(peer.noted);
-        }
-        return list;
+        return Arrays.stream(peers).map(peer -> peer.noted).toList();
     }
 
     /**

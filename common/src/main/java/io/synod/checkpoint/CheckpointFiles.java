@@ -43,8 +43,6 @@ public final class CheckpointFiles {
     /** The file can be read, but does not hold what was written. */
     public static final class DamagedException extends IOException {
 
-        private static final long serialVersionUID = 1L;
-
         DamagedException(String message) {
             super(message);
         }

@@ -313,7 +313,7 @@ public final class Client implements Role {
     }
 
     private void onRefused(Sender from, SubmitRefused refused, long nowNanos) {
-        counters.refusal();
+        counters.refusals++;
         proposers.onRefused(from.id(), refused.reason(), refused.leaderId(), nowNanos);
         RefusalReason reason = RefusalReason.of(refused.reason());
         List<Block> blocks = attempts.refuse(refused.attempt());
@@ -604,10 +604,7 @@ public final class Client implements Role {
 
     /** Returns the client's state now. */
     public ClientView view(long nowNanos) {
-        List<ClientView.ProducerView> views = new ArrayList<>(producers.size());
-        for (DatagramProducer producer : producers) {
-            views.add(producer.view());
-        }
+        List<ClientView.ProducerView> views = producers.stream().map(DatagramProducer::view).toList();
         return new ClientView(
                 away,
                 proposers.current(),

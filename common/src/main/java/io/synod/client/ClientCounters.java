@@ -8,56 +8,16 @@ import io.synod.client.view.ClientStats;
  */
 final class ClientCounters {
 
-    private long submitted;
-    private long decided;
-    private long refused;
-    private long unknown;
-    private long late;
-    private long resent;
-    private long repeated;
-    private long timeouts;
-    private long refusals;
-    private long sessionsLost;
-
-    void submitted(int count) {
-        submitted += count;
-    }
-
-    void decided(int count) {
-        decided += count;
-    }
-
-    void refused(int count) {
-        refused += count;
-    }
-
-    void unknown(int count) {
-        unknown += count;
-    }
-
-    void late(int count) {
-        late += count;
-    }
-
-    void resent(int count) {
-        resent += count;
-    }
-
-    void repeated(int count) {
-        repeated += count;
-    }
-
-    void timeout() {
-        timeouts++;
-    }
-
-    void refusal() {
-        refusals++;
-    }
-
-    void sessionLost() {
-        sessionsLost++;
-    }
+    long submitted;
+    long decided;
+    long refused;
+    long unknown;
+    long late;
+    long resent;
+    long repeated;
+    long timeouts;
+    long refusals;
+    long sessionsLost;
 
     ClientStats snapshot(long proposerMoves) {
         return new ClientStats(

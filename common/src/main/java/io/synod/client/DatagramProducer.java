@@ -139,7 +139,7 @@ final class DatagramProducer {
         if (values.size() > room() || !fits) {
             return new Admission(RefusalReason.QUEUE_FULL, 0);
         }
-        counters.submitted(values.size());
+        counters.submitted += values.size();
         return new Admission(null, outstanding.take(values, key, bytes, nowNanos));
     }
 
@@ -174,7 +174,7 @@ final class DatagramProducer {
         boolean hadSession = state == State.OPEN || state == State.CLOSING;
         outstanding.endSession(session, certain, effects);
         if (hadSession) {
-            counters.sessionLost();
+            counters.sessionsLost++;
             effects.output(new ClientOutput.SessionLost(index, session));
         }
         reset();
@@ -374,7 +374,7 @@ final class DatagramProducer {
         if (!timedOut) {
             timer.startOver();
         } else if (timer.timedOut()) {
-            counters.timeout();
+            counters.timeouts++;
         }
         sendControl(effects);
         if (state == State.OPEN && timedOut) {

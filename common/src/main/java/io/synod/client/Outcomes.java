@@ -104,9 +104,9 @@ final class Outcomes {
 
     private void output(ClientOutput outcome, Effects effects) {
         switch (outcome) {
-            case ClientOutput.Decided decided -> counters.decided(decided.count());
-            case ClientOutput.Refused refused -> counters.refused(refused.count());
-            case ClientOutput.Unknown unknown -> counters.unknown(unknown.count());
+            case ClientOutput.Decided decided -> counters.decided += decided.count();
+            case ClientOutput.Refused refused -> counters.refused += refused.count();
+            case ClientOutput.Unknown unknown -> counters.unknown += unknown.count();
             case ClientOutput.SessionOpened unused -> {}
             case ClientOutput.SessionLost unused -> {}
         }

@@ -119,12 +119,7 @@ final class OutstandingValues {
 
     /** Whether any block was refused as too large or malformed, so that resending that block is useless. */
     boolean isAnyRejected() {
-        for (Block block : blocks) {
-            if (block.isRejected()) {
-                return true;
-            }
-        }
-        return false;
+        return blocks.stream().anyMatch(Block::isRejected);
     }
 
     /** When the oldest value without an outcome was submitted; {@link Long#MAX_VALUE} if there is none. */
@@ -199,7 +194,7 @@ final class OutstandingValues {
             Block block = blocks.peekFirst();
             long next = block == null ? nextNumber : block.firstNumber + block.delivered;
             if (block == null || firstNumber + done != next) {
-                counters.repeated(Math.clamp(next - firstNumber - done, 0, count - done));
+                counters.repeated += Math.clamp(next - firstNumber - done, 0, count - done);
                 return false;
             }
             int most = Math.min(count - done, block.count - block.delivered);
@@ -253,7 +248,7 @@ final class OutstandingValues {
         long oldest = oldestSerial();
         if (submission == null || serial < oldest) {
             int late = (int) Math.min(most, oldest - serial);
-            counters.late(late);
+            counters.late += late;
             return late;
         }
         int count = Math.min(most, submission.count - submission.completed);

@@ -38,7 +38,7 @@ final class SubmitAttempts {
             return;
         }
         if (block.sends > 0) {
-            counters.resent(block.count);
+            counters.resent += block.count;
         }
         send(List.of(block), block.entries, effects);
         onSent(block, nowNanos);

@@ -31,21 +31,9 @@ import org.jspecify.annotations.Nullable;
  * system chooses. On {@link #close}, the node's role sends its last messages, and then the socket is closed.
  * Thread-safe.
  */
-public final class ClientNode implements AutoCloseable {
+public record ClientNode(List<OutputSink> sinks, Node node, EventLoop loop, KeyFollower keys) implements AutoCloseable {
 
     private static final long STOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
-
-    private final List<OutputSink> sinks;
-    private final Node node;
-    private final EventLoop loop;
-    private final KeyFollower keys;
-
-    ClientNode(List<OutputSink> sinks, Node node, EventLoop loop, KeyFollower keys) {
-        this.node = node;
-        this.sinks = sinks;
-        this.loop = loop;
-        this.keys = keys;
-    }
 
     /** Returns a source of randomness for a role, with a seed that no other process has. */
     public static RandomGenerator newRandom() {
@@ -108,14 +96,6 @@ public final class ClientNode implements AutoCloseable {
     public void start() throws IOException {
         loop.start("paxos-client");
         keys.start();
-    }
-
-    public Node node() {
-        return node;
-    }
-
-    public EventLoop loop() {
-        return loop;
     }
 
     @Override

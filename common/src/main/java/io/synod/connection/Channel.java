@@ -1,6 +1,7 @@
 package io.synod.connection;
 
 import io.synod.protocol.ProtocolLimits;
+import io.synod.runtime.thread.Scheduler;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -161,11 +162,7 @@ public final class Channel {
     }
 
     static void park(long nanos) throws InterruptedException {
-        if (nanos == Long.MAX_VALUE) {
-            LockSupport.park();
-        } else {
-            LockSupport.parkNanos(nanos);
-        }
+        Scheduler.SYSTEM.park(nanos);
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }

@@ -5,8 +5,6 @@ import java.io.IOException;
 /** Says that a channel carries nothing more, because one of its ends has closed it or its connection has ended. */
 public final class ChannelEndedException extends IOException {
 
-    private static final long serialVersionUID = 1L;
-
     private final int code;
 
     ChannelEndedException(int code, String reason) {

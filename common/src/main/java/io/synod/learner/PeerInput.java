@@ -13,19 +13,10 @@ import java.util.List;
 /**
  * Takes the snapshots and batches that a learner's service has fetched from a peer. {@link Learner#restore} and
  * {@link Learner#learn} state the conditions.
+ *
+ * @param catchesUp whether the learner may take the log from peers
  */
-final class PeerInput {
-
-    private final boolean catchesUp;
-    private final Decisions decisions;
-    private final Delivery delivery;
-
-    /** @param catchesUp whether the learner may take the log from peers */
-    PeerInput(boolean catchesUp, Decisions decisions, Delivery delivery) {
-        this.catchesUp = catchesUp;
-        this.decisions = decisions;
-        this.delivery = delivery;
-    }
+record PeerInput(boolean catchesUp, Decisions decisions, Delivery delivery) {
 
     CatchUpProgress restore(LearnerSnapshot snapshot, LogState state, Effects effects) {
         boolean taken = takesFromPeers(snapshot.logId()) && decisions.gap().isNeeded() && delivery.hasRoom()

@@ -10,6 +10,7 @@ import io.synod.role.Effects;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -52,7 +53,7 @@ final class TrimRequester {
         /** The learners that acceptors are asked not to wait for. */
         final List<Integer> gone;
         final long deadlineNanos;
-        int answered;
+        final BitSet answered = new BitSet();
 
         Request(long number, long instance, long wanted, List<Integer> gone, long deadlineNanos) {
             this.number = number;
@@ -286,8 +287,8 @@ final class TrimRequester {
         }
         for (Iterator<Request> it = requests.iterator(); it.hasNext();) {
             Request request = it.next();
-            request.answered |= 1 << acceptor;
-            if (Integer.bitCount(request.answered) == settings.quorums().acceptors() && isTrimmed(request)) {
+            request.answered.set(acceptor);
+            if (request.answered.cardinality() == settings.quorums().acceptors() && isTrimmed(request)) {
                 it.remove();
                 finish(request, effects);
             }
@@ -327,17 +328,12 @@ final class TrimRequester {
     }
 
     private boolean isTrimmed(Request request) {
-        for (int acceptor = 0; acceptor < trimPoints.length; acceptor++) {
-            if ((request.answered & (1 << acceptor)) != 0 && trimPoints[acceptor] < request.instance) {
-                return false;
-            }
-        }
-        return true;
+        return request.answered.stream().allMatch(acceptor -> trimPoints[acceptor] >= request.instance);
     }
 
     private void finish(Request request, Effects effects) {
         TrimOutcome.Kind kind = TrimOutcome.Kind.NOT_ANSWERED;
-        if (Integer.bitCount(request.answered) >= settings.quorums().phase1()) {
+        if (request.answered.cardinality() >= settings.quorums().phase1()) {
             kind = isTrimmed(request) ? TrimOutcome.Kind.TRIMMED : TrimOutcome.Kind.BLOCKED;
         }
         output(request, kind, effects);
@@ -346,8 +342,7 @@ final class TrimRequester {
     private void output(Request request, TrimOutcome.Kind kind, Effects effects) {
         List<Long> points = new ArrayList<>();
         for (int acceptor = 0; acceptor < trimPoints.length; acceptor++) {
-            boolean answered = (request.answered & (1 << acceptor)) != 0;
-            points.add(answered ? trimPoints[acceptor] : TrimOutcome.NOT_ANSWERED_YET);
+            points.add(request.answered.get(acceptor) ? trimPoints[acceptor] : TrimOutcome.NOT_ANSWERED_YET);
         }
         List<Long> durableNow = new ArrayList<>();
         List<Integer> blocking = new ArrayList<>();
@@ -373,16 +368,12 @@ final class TrimRequester {
     private List<TrimOutcome.NotExcluded> refused(Request request) {
         List<TrimOutcome.NotExcluded> refused = new ArrayList<>();
         for (int learner : request.gone) {
-            List<Integer> waiting = new ArrayList<>();
-            for (int acceptor = 0; acceptor < excludedAt.size(); acceptor++) {
-                if ((request.answered & (1 << acceptor)) != 0 && !excludedAt.get(acceptor).contains(learner)) {
-                    waiting.add(acceptor);
-                }
-            }
+            List<Integer> waiting = request.answered.stream()
+                    .filter(acceptor -> !excludedAt.get(acceptor).contains(learner)).boxed().toList();
             if (!waiting.isEmpty()) {
                 refused.add(new TrimOutcome.NotExcluded(learner, waiting));
             }
-            if (waiting.size() == Integer.bitCount(request.answered)) {
+            if (waiting.size() == request.answered.cardinality()) {
                 excluded.remove(learner);
             }
         }
@@ -390,13 +381,9 @@ final class TrimRequester {
     }
 
     /** Returns the learners that every answering acceptor has excluded. */
-    private List<Integer> excludedBy(int answered) {
+    private List<Integer> excludedBy(BitSet answered) {
         TreeSet<Integer> all = new TreeSet<>(excluded);
-        for (int acceptor = 0; acceptor < excludedAt.size(); acceptor++) {
-            if ((answered & (1 << acceptor)) != 0) {
-                all.retainAll(excludedAt.get(acceptor));
-            }
-        }
+        answered.stream().forEach(acceptor -> all.retainAll(excludedAt.get(acceptor)));
         return List.copyOf(all);
     }
 
@@ -405,14 +392,8 @@ final class TrimRequester {
      * because a restarted acceptor may not have the learner's report yet. If an acceptor did not answer this request,
      * its earlier answer does not count, because the learner may have lost its store since.
      */
-    private long durableAt(int learner, int answered) {
-        long most = 0;
-        for (int acceptor = 0; acceptor < durable.length; acceptor++) {
-            if ((answered & (1 << acceptor)) != 0) {
-                most = Math.max(most, durable[acceptor][learner]);
-            }
-        }
-        return most;
+    private long durableAt(int learner, BitSet answered) {
+        return answered.stream().mapToLong(acceptor -> durable[acceptor][learner]).max().orElse(0);
     }
 
     long nextDeadlineNanos() {

@@ -8,7 +8,6 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptorBeacon;
 import io.synod.role.MonotonicTime;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Collects what a proposer knows of its acceptors, for its {@link ProposerView}. */
@@ -18,11 +17,7 @@ final class AcceptorPeers {
 
     static List<ProposerView.AcceptorPeer> of(List<NodeId> acceptors, Election election, Pipeline pipeline,
             long nowNanos) {
-        List<ProposerView.AcceptorPeer> peers = new ArrayList<>();
-        for (NodeId acceptor : acceptors) {
-            peers.add(peer(acceptor.id(), election, pipeline, nowNanos));
-        }
-        return peers;
+        return acceptors.stream().map(acceptor -> peer(acceptor.id(), election, pipeline, nowNanos)).toList();
     }
 
     private static ProposerView.AcceptorPeer peer(int acceptor, Election election, Pipeline pipeline, long nowNanos) {

@@ -6,14 +6,12 @@ import io.synod.proposer.leader.LogClock;
 import io.synod.proposer.setup.ProposerSettings;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Levels;
-import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.HandOver.Step;
 import io.synod.role.Effects;
 import io.synod.role.MonotonicTime;
 import io.synod.role.Sender;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -115,12 +113,8 @@ final class LeadershipTransferPolicy {
 
     /** Begins to hand over to the first proposer that is ready, if the level and the members allow a hand-over. */
     void handOverToAny(long nowNanos) {
-        List<Integer> others = new ArrayList<>();
-        for (NodeId proposer : settings.layout().proposerNodes()) {
-            if (proposer.id() != settings.id() && !leavingReplicas.containsKey(proposer.id())) {
-                others.add(proposer.id());
-            }
-        }
+        List<Integer> others = settings.layout().proposerIds().stream()
+                .filter(id -> id != settings.id() && !leavingReplicas.containsKey(id)).boxed().toList();
         if (transfer == null && level >= Levels.BOUND && !others.isEmpty()) {
             transfer = new LeadershipTransfer(settings, election, others, false, nowNanos);
         }

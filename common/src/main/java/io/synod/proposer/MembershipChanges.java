@@ -24,21 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Decides whether a new membership can be proposed. The decision rests on the acceptors' beacons and on
  * {@link MemberChecks} (rules M9, M10).
  */
-final class MembershipChanges {
-
-    private final int self;
-    private final ProposerRules rules;
-    private final Election election;
-    private final KnownPositions known;
-    private final MemberChecks checks;
-
-    MembershipChanges(int self, ProposerRules rules, Election election, KnownPositions known, MemberChecks checks) {
-        this.checks = checks;
-        this.self = self;
-        this.rules = rules;
-        this.election = election;
-        this.known = known;
-    }
+record MembershipChanges(int self, ProposerRules rules, Election election, KnownPositions known, MemberChecks checks) {
 
     /**
      * Returns the members of the cluster and the progress of a change.

@@ -1,6 +1,7 @@
 package io.synod.protocol;
 
 import java.util.Collection;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,11 @@ public record Ids(long low, long high) {
     /** Returns the highest id plus one, or 0 if the set is empty. */
     public int end() {
         return high == 0 ? Long.SIZE - Long.numberOfLeadingZeros(low) : 2 * Long.SIZE - Long.numberOfLeadingZeros(high);
+    }
+
+    /** Returns the ids in ascending order. */
+    public IntStream stream() {
+        return IntStream.range(0, end()).filter(this::contains);
     }
 
     /**

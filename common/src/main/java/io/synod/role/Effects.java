@@ -21,13 +21,7 @@ public final class Effects {
      *
      * @param mayWait whether the node may hold the message back briefly; see {@link Effects#sendVote}
      */
-    public record Outgoing(NodeId to, Message message, boolean mayWait) {
-
-        /** Creates an entry for a message that must not be held back. */
-        public Outgoing(NodeId to, Message message) {
-            this(to, message, false);
-        }
-    }
+    public record Outgoing(NodeId to, Message message, boolean mayWait) {}
 
     private final List<Write> writes = new ArrayList<>();
     private final List<Outgoing> now = new ArrayList<>();
@@ -40,7 +34,7 @@ public final class Effects {
      * type of the message.
      */
     public void send(NodeId to, Message message) {
-        add(new Outgoing(to, message));
+        add(new Outgoing(to, message, false));
     }
 
     /** Sends a message to each of several nodes. */

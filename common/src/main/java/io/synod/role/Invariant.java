@@ -8,7 +8,6 @@ public final class Invariant {
 
     /** Thrown when a rule is broken. The node must then stop. */
     public static final class Violation extends IllegalStateException {
-        private static final long serialVersionUID = 1L;
 
         Violation(String message) {
             super(message);

@@ -12,6 +12,7 @@ import io.synod.runtime.storage.Storage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,12 +44,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class EffectRunner {
 
-    /** Takes the messages that may be sent now. */
-    @FunctionalInterface
-    interface Post {
-        void post(Outgoing outgoing);
-    }
-
     /** A listener that is told when each commit begins and when it becomes durable. The calls come in commit order. */
     interface CommitListener {
         void onCommitBegun();
@@ -58,7 +53,7 @@ final class EffectRunner {
 
     private final Storage storage;
     private final OutputSink outputs;
-    private final Post post;
+    private final Consumer<Outgoing> post;
     private final CommitListener commits;
     private final NodeSettings.Bounds bounds;
     private final NodeCounters counters;
@@ -77,8 +72,9 @@ final class EffectRunner {
     private boolean backlogged;
     private @Nullable Throwable storageFailure;
 
+    /** @param post takes the messages that may be sent now */
     EffectRunner(
-            Storage storage, OutputSink outputs, Post post, CommitListener commits,
+            Storage storage, OutputSink outputs, Consumer<Outgoing> post, CommitListener commits,
             NodeSettings.Bounds bounds, NodeCounters counters) {
         this.storage = storage;
         this.outputs = outputs;
@@ -95,7 +91,7 @@ final class EffectRunner {
         handOver();
         List<Outgoing> now = effects.now();
         for (int i = 0; i < now.size(); i++) {
-            post.post(now.get(i));
+            post.accept(now.get(i));
         }
         List<Output> handedOn = effects.outputs();
         for (int i = 0; i < handedOn.size(); i++) {
@@ -188,7 +184,7 @@ final class EffectRunner {
         }
         if (nextGroup.isEmpty() && !isCommitInFlight()) {
             for (int i = 0; i < afterCommit.size(); i++) {
-                post.post(afterCommit.get(i));
+                post.accept(afterCommit.get(i));
             }
             return;
         }
@@ -234,7 +230,7 @@ final class EffectRunner {
     private void release() {
         for (Outgoing next = behindInFlight.pollFirst(); next != null; next = behindInFlight.pollFirst()) {
             waitingBytes -= MessageSize.of(next.message());
-            post.post(next);
+            post.accept(next);
         }
     }
 

@@ -5,16 +5,12 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Memberships;
-import java.io.Serial;
 
 /**
  * Thrown when a node cannot take part in the cluster's log, because it would behave differently from the other nodes.
  * The node stops before it acts on anything.
  */
 public final class IncompatibleNodeException extends RuntimeException {
-
-    @Serial
-    private static final long serialVersionUID = 1L;
 
     private IncompatibleNodeException(String message) {
         super(message, null, false, false); // a stack trace would not help the operator

@@ -24,8 +24,6 @@ public interface StreamCalls {
     /** Thrown when a call fails and asking another learner would not help. */
     final class ImpossibleException extends Exception {
 
-        private static final long serialVersionUID = 1L;
-
         private final AppendOutcome.Obstacle obstacle;
 
         public ImpossibleException(AppendOutcome.Obstacle obstacle, String message) {
@@ -41,8 +39,6 @@ public interface StreamCalls {
     /** Thrown when the only way to the cluster refuses the caller's token. */
     final class DeniedException extends IOException {
 
-        private static final long serialVersionUID = 1L;
-
         public DeniedException(Throwable refusal) {
             super(refusal.getMessage(), refusal);
         }
@@ -50,7 +46,6 @@ public interface StreamCalls {
 
     /** Thrown when the learner is reached, and says that it cannot answer now. */
     final class NotReadyException extends IOException {
-        private static final long serialVersionUID = 1L;
 
         public NotReadyException(String message) {
             super(message);

@@ -58,7 +58,7 @@ class AcceptorLearnersTests {
     private final AcceptorBench bench = new AcceptorBench();
 
     private void register(Sender from, boolean values) {
-        bench.give(from, new RegisterLearner(LogId.UNKNOWN, 0, values));
+        bench.give(from, new RegisterLearner(LogId.UNKNOWN, 0, values, false));
     }
 
     private static Accepted changeTo(int level) {
@@ -83,9 +83,9 @@ class AcceptorLearnersTests {
                 .extracting(Outgoing::to, Outgoing::message)
                 .contains(tuple(client.node(), shown), tuple(voteOnly.node(), AcceptedBatches.vote(shown)),
                         tuple(learner.node(), decided));
-        assertThat(bench.give(client, new ResendRequest(1, 1, true))).extracting(Outgoing::message)
+        assertThat(bench.give(client, new ResendRequest(1, 1, true, false))).extracting(Outgoing::message)
                 .containsExactly(shown);
-        assertThat(bench.give(learner, new ResendRequest(1, 1, true))).extracting(Outgoing::message)
+        assertThat(bench.give(learner, new ResendRequest(1, 1, true, false))).extracting(Outgoing::message)
                 .containsExactly(decided);
     }
 
@@ -96,7 +96,7 @@ class AcceptorLearnersTests {
         bench.flush();
         assertThat(bench.give(AcceptorBench.learner(0), new ReadIndexRequest(3, AcceptorBench.LOG)))
                 .containsExactly(new Outgoing(AcceptorBench.learner(0).node(),
-                        new ReadIndexResponse(3, AcceptorBench.LOG, AcceptorBench.STORAGE, 7)));
+                        new ReadIndexResponse(3, AcceptorBench.LOG, AcceptorBench.STORAGE, 7), false));
         assertThat(bench.give(AcceptorBench.learner(0), new ReadIndexRequest(4, new LogId(5)))).isEmpty();
     }
 
@@ -129,7 +129,7 @@ class AcceptorLearnersTests {
     @Test
     void aTrimRequestOfAnotherLogIsDropped() {
         AcceptorBench bench = new AcceptorBench();
-        assertThat(bench.give(AcceptorBench.learner(0), new TrimRequest(new LogId(5), 3))).isEmpty();
+        assertThat(bench.give(AcceptorBench.learner(0), new TrimRequest(new LogId(5), 3, List.of(), 0))).isEmpty();
     }
 
     @Test
@@ -140,7 +140,8 @@ class AcceptorLearnersTests {
 
         assertThat(bench.accept(BALLOT, 1, VALUE)).containsExactlyInAnyOrder(
                 new Outgoing(AcceptorBench.LAYOUT.learner(0), WITH_VALUE, true),
-                new Outgoing(NodeId.client(40), WITH_VALUE), new Outgoing(AcceptorBench.LAYOUT.learner(1), VOTE, true),
+                new Outgoing(NodeId.client(40), WITH_VALUE, false),
+                new Outgoing(AcceptorBench.LAYOUT.learner(1), VOTE, true),
                 new Outgoing(AcceptorBench.LAYOUT.proposer(0), VOTE, true));
     }
 
@@ -177,7 +178,7 @@ class AcceptorLearnersTests {
             Effects effects = new Effects();
             Sender replica = new Sender(replicas.learner(0), 5);
             if (wish > 0) {
-                acceptor.onMessage(replica, new RegisterLearner(LogId.UNKNOWN, 0, wish == 2), 0, effects);
+                acceptor.onMessage(replica, new RegisterLearner(LogId.UNKNOWN, 0, wish == 2, false), 0, effects);
             }
             effects.clear();
             acceptor.onMessage(replica, new Accept(BALLOT, 1, VALUE), 0, effects);
@@ -192,7 +193,7 @@ class AcceptorLearnersTests {
         bench.accept(BALLOT, 1, VALUE);
 
         assertThat(bench.accept(BALLOT, 1, VALUE))
-                .containsExactly(new Outgoing(AcceptorBench.LAYOUT.proposer(0), VOTE));
+                .containsExactly(new Outgoing(AcceptorBench.LAYOUT.proposer(0), VOTE, false));
         assertThat(bench.view().counters().accepts()).isEqualTo(1);
     }
 
@@ -224,22 +225,24 @@ class AcceptorLearnersTests {
     void theNumberOfClientsIsBoundedAndLearnersAlwaysFit() {
         AcceptorBench small = new AcceptorBench(AcceptorBench.SETTINGS.withClientsMax(2));
         for (long client = 1; client <= 5; client++) {
-            List<Outgoing> said = small.give(AcceptorBench.client(client), new RegisterLearner(LogId.UNKNOWN, 0, true));
+            List<Outgoing> said =
+                    small.give(AcceptorBench.client(client), new RegisterLearner(LogId.UNKNOWN, 0, true, false));
             assertThat(said).hasSize(client <= 2 ? 1 : 0);
         }
-        small.give(AcceptorBench.learner(2), new RegisterLearner(LogId.UNKNOWN, 0, true));
+        small.give(AcceptorBench.learner(2), new RegisterLearner(LogId.UNKNOWN, 0, true, false));
         assertThat(small.view().registered()).extracting(AcceptorView.Registered::node).containsExactly("client-1",
                 "client-2", "learner-2");
         assertThat(small.view().counters().unregistered()).isEqualTo(3);
 
         small.give(AcceptorBench.client(1), new DeregisterLearner());
-        assertThat(small.give(AcceptorBench.client(3), new RegisterLearner(LogId.UNKNOWN, 0, true))).hasSize(1);
+        assertThat(small.give(AcceptorBench.client(3), new RegisterLearner(LogId.UNKNOWN, 0, true, false))).hasSize(1);
     }
 
     @Test
     void aClientOfAnotherLogIsToldSoAndSentNothing() {
-        assertThat(bench.give(AcceptorBench.client(4), new RegisterLearner(new LogId(3), 7, true))).containsExactly(
-                new Outgoing(NodeId.client(4), new LearnerRegistered(AcceptorBench.LOG, 0, 0, false)));
+        assertThat(bench.give(AcceptorBench.client(4), new RegisterLearner(new LogId(3), 7, true, false)))
+                .containsExactly(
+                        new Outgoing(NodeId.client(4), new LearnerRegistered(AcceptorBench.LOG, 0, 0, false), false));
         assertThat(bench.view().registered()).isEmpty();
         assertThat(bench.view().counters().foreign()).isEqualTo(1);
     }
@@ -249,13 +252,13 @@ class AcceptorLearnersTests {
         bench.give(AcceptorBench.proposerOf(BALLOT), new Heartbeat(AcceptorBench.LOG, BALLOT, 10));
         bench.give(AcceptorBench.proposerOf(BALLOT), new Heartbeat(AcceptorBench.LOG, BALLOT, 4));
         assertThat(bench.view().watermark()).isEqualTo(10);
-        bench.give(AcceptorBench.client(4), new RegisterLearner(AcceptorBench.LOG, 1_000, true));
+        bench.give(AcceptorBench.client(4), new RegisterLearner(AcceptorBench.LOG, 1_000, true, false));
         assertThat(bench.view().watermark()).isEqualTo(10);
 
-        assertThat(bench.give(AcceptorBench.learner(1), new RegisterLearner(AcceptorBench.LOG, 15, true)))
+        assertThat(bench.give(AcceptorBench.learner(1), new RegisterLearner(AcceptorBench.LOG, 15, true, false)))
                 .containsExactly(
                         new Outgoing(AcceptorBench.LAYOUT.learner(1),
-                                new LearnerRegistered(AcceptorBench.LOG, 0, 15, true)));
+                                new LearnerRegistered(AcceptorBench.LOG, 0, 15, true), false));
     }
 
     @Test
@@ -266,9 +269,9 @@ class AcceptorLearnersTests {
             bench.accept(BALLOT, instance, Bytes.wrap(new byte[64]));
         }
 
-        List<Outgoing> votes = bench.give(AcceptorBench.client(3), new ResendRequest(1, Long.MAX_VALUE, false));
+        List<Outgoing> votes = bench.give(AcceptorBench.client(3), new ResendRequest(1, Long.MAX_VALUE, false, false));
         assertThat(votes).hasSize(settings.replyBytesMax() / MessageSize.of(votes.getFirst().message()) + 1);
-        List<Outgoing> values = bench.give(AcceptorBench.client(3), new ResendRequest(1, Long.MAX_VALUE, true));
+        List<Outgoing> values = bench.give(AcceptorBench.client(3), new ResendRequest(1, Long.MAX_VALUE, true, false));
         assertThat(values).hasSize(settings.replyBytesMax() / MessageSize.of(values.getFirst().message()) + 1);
         assertThat(values).extracting(outgoing -> ((Accepted) outgoing.message()).instance()).startsWith(1L, 2L, 3L);
         assertThat(bench.view().counters().repeats()).isEqualTo(2);
@@ -280,9 +283,10 @@ class AcceptorLearnersTests {
         for (long instance = 1; instance <= 1_000; instance++) {
             bench.accept(BALLOT, instance, Bytes.wrap(new byte[1_000]));
         }
-        int votes = bench.give(AcceptorBench.client(3), new ResendRequest(1, Long.MAX_VALUE, false)).size();
+        int votes = bench.give(AcceptorBench.client(3), new ResendRequest(1, Long.MAX_VALUE, false, false)).size();
         assertThat(votes).isBetween(100, 200)
-                .isEqualTo(bench.give(AcceptorBench.client(3), new ResendRequest(1, Long.MAX_VALUE, true)).size());
+                .isEqualTo(
+                        bench.give(AcceptorBench.client(3), new ResendRequest(1, Long.MAX_VALUE, true, false)).size());
     }
 
     @Test
@@ -292,8 +296,9 @@ class AcceptorLearnersTests {
         int answers = 0;
         for (long first : edges) {
             for (long last : edges) {
-                List<Message> said = bench.give(AcceptorBench.client(3), new ResendRequest(first, last, true)).stream()
-                        .map(Outgoing::message).filter(Accepted.class::isInstance).toList();
+                List<Message> said =
+                        bench.give(AcceptorBench.client(3), new ResendRequest(first, last, true, false)).stream()
+                                .map(Outgoing::message).filter(Accepted.class::isInstance).toList();
                 assertThat(said).hasSize(first <= 5 && last >= 5 ? 1 : 0);
                 answers += said.size();
             }
@@ -306,12 +311,13 @@ class AcceptorLearnersTests {
         for (long instance = 1; instance <= 4; instance++) {
             bench.accept(BALLOT, instance, VALUE);
         }
-        bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 2));
+        bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 2, List.of(), 0));
         for (int learner = 0; learner < 3; learner++) {
             bench.report(learner, 1, 3);
         }
 
-        assertThat(bench.give(AcceptorBench.learner(2), new ResendRequest(1, 3, false))).extracting(Outgoing::message)
+        assertThat(bench.give(AcceptorBench.learner(2), new ResendRequest(1, 3, false, false)))
+                .extracting(Outgoing::message)
                 .containsExactly(new Trimmed(2), new Accepted(BALLOT, 3, VALUE.checksum(), null));
     }
 
@@ -322,7 +328,7 @@ class AcceptorLearnersTests {
         }
         bench.report(0, 1, 9);
         bench.report(1, 1, 9);
-        assertThat(bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 6)))
+        assertThat(bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 6, List.of(), 0)))
                 .extracting(Outgoing::message)
                 .containsExactly(new TrimState(6, 0, List.of(), List.of(9L, 9L, 0L)));
         assertThat(bench.effects.writes()).isEmpty();
@@ -349,7 +355,7 @@ class AcceptorLearnersTests {
         bench.report(damaged, new StorageId(1, 7), 2);
         bench.report(damaged, new StorageId(2, 8), 4);
         bench.report(damaged, new StorageId(1, 7), 9);
-        assertThat(trim(new TrimRequest(AcceptorBench.LOG, 9)))
+        assertThat(trim(new TrimRequest(AcceptorBench.LOG, 9, List.of(), 0)))
                 .isEqualTo(new TrimState(9, 4, List.of(), List.of(4L, 9L, 9L)));
 
         Sender nextLife = new Sender(damaged.node(), damaged.incarnation() + 1);
@@ -363,7 +369,7 @@ class AcceptorLearnersTests {
         for (long instance = 1; instance <= 9; instance++) {
             filled.accept(BALLOT, instance, VALUE);
         }
-        filled.give(AcceptorBench.learner(1), new TrimRequest(AcceptorBench.LOG, 9));
+        filled.give(AcceptorBench.learner(1), new TrimRequest(AcceptorBench.LOG, 9, List.of(), 0));
         return filled;
     }
 
@@ -411,7 +417,7 @@ class AcceptorLearnersTests {
         assertThat(bench.view().trimExcluded()).containsExactly(1);
         bench.report(1, 1, 5);
         assertThat(bench.view().trimExcluded()).isEmpty();
-        assertThat(trim(new TrimRequest(AcceptorBench.LOG, 9)).trimPoint()).as("it is back").isEqualTo(8);
+        assertThat(trim(new TrimRequest(AcceptorBench.LOG, 9, List.of(), 0)).trimPoint()).as("it is back").isEqualTo(8);
     }
 
     /** S9: without a learner that has it nothing is trimmed, and the lease is the shortest silence that counts. */
@@ -437,7 +443,7 @@ class AcceptorLearnersTests {
         }
         full.report(0, 1, 70);
         full.report(1, 1, 9);
-        full.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 60));
+        full.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 60, List.of(), 0));
         assertThat(full.pass(0)).isEmpty();
         assertThat(full.view().trimPoint()).as("not nearly full yet, and learner 2 has nothing").isZero();
         assertThat(full.view().used()).isEqualTo(0.75);
@@ -459,7 +465,7 @@ class AcceptorLearnersTests {
             bench.accept(BALLOT, instance, VALUE);
         }
         bench.report(0, 1, 9);
-        bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 8));
+        bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 8, List.of(), 0));
         bench.acceptor.diskNearlyFull(true);
         bench.pass(0);
         assertThat(bench.view().trimPoint()).isEqualTo(8);
@@ -485,7 +491,8 @@ class AcceptorLearnersTests {
     @Test
     void aReportOfAFormerIncarnationCountsNoMoreOnceTheNewOneRegisters() {
         bench.report(1, 1, 9);
-        bench.give(new Sender(AcceptorBench.LAYOUT.learner(1), 1_234), new RegisterLearner(LogId.UNKNOWN, 0, true));
+        bench.give(new Sender(AcceptorBench.LAYOUT.learner(1), 1_234),
+                new RegisterLearner(LogId.UNKNOWN, 0, true, false));
 
         assertThat(bench.view().held()).containsExactly(0L, 0L, 0L);
     }
@@ -496,7 +503,7 @@ class AcceptorLearnersTests {
         bench.give(AcceptorBench.client(1), new Report(new StorageId(1, 1), AcceptorBench.LOG, 9, List.of()));
         bench.give(new Sender(NodeId.of(NodeType.LEARNER, 17), 3),
                 new Report(new StorageId(1, 1), AcceptorBench.LOG, 9, List.of()));
-        bench.give(AcceptorBench.client(1), new TrimRequest(AcceptorBench.LOG, 3));
+        bench.give(AcceptorBench.client(1), new TrimRequest(AcceptorBench.LOG, 3, List.of(), 0));
 
         assertThat(bench.view().held()).containsExactly(0L, 0L, 0L);
         assertThat(bench.view().trimAsked()).isZero();

@@ -117,9 +117,9 @@ class AcceptorPaperTests {
         assertThat(bench.effects.writes()).isEmpty();
         assertWaits(bench, Accepted.class);
 
-        bench.give(AcceptorBench.learner(0), new ResendRequest(1, 1, true));
+        bench.give(AcceptorBench.learner(0), new ResendRequest(1, 1, true, false));
         assertWaits(bench, Accepted.class);
-        bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 0));
+        bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 0, List.of(), 0));
         assertWaits(bench, TrimState.class);
     }
 
@@ -279,7 +279,7 @@ class AcceptorPaperTests {
 
         assertThat(bench.accept(HIGH, 3, Bytes.wrap(new byte[100]))).containsExactly(
                 new Outgoing(AcceptorBench.LAYOUT.proposer(1),
-                        new AcceptRefused(HIGH, 3, AcceptRefused.Reason.STORAGE_FULL)));
+                        new AcceptRefused(HIGH, 3, AcceptRefused.Reason.STORAGE_FULL), false));
         assertThat(bench.effects.writes()).isEmpty();
         assertThat(bench.view().promised()).isEqualTo(LOW);
         assertThat(bench.view().storedInstances()).isEqualTo(2);
@@ -295,7 +295,7 @@ class AcceptorPaperTests {
         assertThat(bench.effects.isEmpty()).isTrue();
         assertThat(bench.view().counters().conflicts()).isEqualTo(1);
 
-        bench.give(AcceptorBench.learner(0), new ResendRequest(7, 7, true));
+        bench.give(AcceptorBench.learner(0), new ResendRequest(7, 7, true, false));
         assertThat(bench.said()).extracting(Outgoing::message).containsExactly(
                 new Accepted(LOW, 7, AcceptorBench.value(1).checksum(), AcceptorBench.value(1)));
     }
@@ -322,7 +322,7 @@ class AcceptorPaperTests {
                 for (long instance = 1; instance <= 4; instance++) {
                     bench.accept(LOW, instance, Bytes.EMPTY);
                 }
-                bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, asked));
+                bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, asked, List.of(), 0));
                 for (int learner = 0; learner < 3; learner++) {
                     bench.report(learner, 1, durable[learner]);
                 }
@@ -454,7 +454,7 @@ class AcceptorPaperTests {
     }
 
     private static void trimTo(AcceptorBench bench, long instance) {
-        bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, instance));
+        bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, instance, List.of(), 0));
         for (int learner = 0; learner < 3; learner++) {
             bench.report(learner, 1, instance);
         }

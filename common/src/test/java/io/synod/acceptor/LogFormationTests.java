@@ -232,7 +232,8 @@ class LogFormationTests {
         Membership members = Membership.configured(Levels.OLDEST, LAYOUT, Quorums.majority(3), 1)
                 .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3)));
         cluster.run(1,
-                (acceptor, effects) -> acceptor.onMemberships(Memberships.formed(members), cluster.nowNanos, effects));
+                (acceptor, effects) -> acceptor.onMemberships(Memberships.formed(members, null), cluster.nowNanos,
+                        effects));
         cluster.tick();
         assertThat(cluster.status(1)).isEqualTo(Status.OUT);
         assertThat(cluster.network).noneMatch(message -> message.from() == 1);
@@ -311,7 +312,7 @@ class LogFormationTests {
         }
         Sender learner = new Sender(LAYOUT.learner(0), 9);
         cluster.startNew(0);
-        cluster.give(0, learner, new RegisterLearner(log, 12, true));
+        cluster.give(0, learner, new RegisterLearner(log, 12, true, false));
         assertThat(cluster.status(0)).isEqualTo(Status.FORMING);
         cluster.startNew(1);
         cluster.startNew(2);
@@ -330,12 +331,12 @@ class LogFormationTests {
         Cluster cluster = new Cluster();
         cluster.startAll();
         Sender learner = new Sender(LAYOUT.learner(0), 9);
-        cluster.give(0, learner, new RegisterLearner(new LogId(5), 0, true));
+        cluster.give(0, learner, new RegisterLearner(new LogId(5), 0, true, false));
         assertThat(cluster.status(0)).isEqualTo(Status.VOTING);
-        cluster.give(0, new Sender(NodeId.client(8), 8), new RegisterLearner(new LogId(5), 3, true));
+        cluster.give(0, new Sender(NodeId.client(8), 8), new RegisterLearner(new LogId(5), 3, true, false));
         assertThat(cluster.status(0)).isEqualTo(Status.VOTING);
 
-        cluster.give(0, learner, new RegisterLearner(new LogId(5), 3, true));
+        cluster.give(0, learner, new RegisterLearner(new LogId(5), 3, true, false));
         assertThat(cluster.status(0)).isEqualTo(Status.OUT);
         assertThat(cluster.view(0).reason()).contains("learner 0").contains(new LogId(5).toString())
                 .contains("empty none");
@@ -351,11 +352,15 @@ class LogFormationTests {
                 AcceptorRecovery.empty(new StorageId(1, 1)), new SplittableRandom(1));
         Effects effects = new Effects();
         acceptor.onStart(1, effects);
-        acceptor.onMessage(new Sender(layout.learner(0), 9), new RegisterLearner(new LogId(5), 3, true), 1, effects);
-        acceptor.onMessage(new Sender(layout.learner(0), 10), new RegisterLearner(LogId.UNKNOWN, 0, true), 1, effects);
-        acceptor.onMessage(new Sender(layout.learner(1), 9), new RegisterLearner(new LogId(6), 3, true), 1, effects);
+        acceptor.onMessage(new Sender(layout.learner(0), 9), new RegisterLearner(new LogId(5), 3, true, false), 1,
+                effects);
+        acceptor.onMessage(new Sender(layout.learner(0), 10), new RegisterLearner(LogId.UNKNOWN, 0, true, false), 1,
+                effects);
+        acceptor.onMessage(new Sender(layout.learner(1), 9), new RegisterLearner(new LogId(6), 3, true, false), 1,
+                effects);
         assertThat(acceptor.view(1).status()).isEqualTo(Status.VOTING);
-        acceptor.onMessage(new Sender(layout.learner(0), 11), new RegisterLearner(new LogId(5), 3, true), 1, effects);
+        acceptor.onMessage(new Sender(layout.learner(0), 11), new RegisterLearner(new LogId(5), 3, true, false), 1,
+                effects);
         assertThat(acceptor.view(1).status()).isEqualTo(Status.OUT);
     }
 
@@ -364,7 +369,7 @@ class LogFormationTests {
     void oneThatIsOutForLearnersHasLostNothingAndDoesNotRejoin() {
         Cluster cluster = new Cluster();
         cluster.startAll();
-        cluster.give(0, new Sender(LAYOUT.learner(0), 9), new RegisterLearner(new LogId(5), 3, true));
+        cluster.give(0, new Sender(LAYOUT.learner(0), 9), new RegisterLearner(new LogId(5), 3, true, false));
         StorageId own = cluster.view(0).storageId();
         cluster.run(0, (acceptor, effects) -> assertThat(acceptor.rejoin(1, effects))
                 .contains("it has lost nothing", "learner 0 has delivered in log"));
@@ -376,8 +381,8 @@ class LogFormationTests {
     void aLearnerThatIsStartedOnTheStoreOfAnotherLogStopsNoAcceptor() {
         Cluster cluster = new Cluster();
         cluster.startAll();
-        cluster.give(0, new Sender(LAYOUT.learner(0), 9), new RegisterLearner(cluster.view(0).logId(), 3, true));
-        cluster.give(0, new Sender(LAYOUT.learner(0), 10), new RegisterLearner(new LogId(5), 3, true));
+        cluster.give(0, new Sender(LAYOUT.learner(0), 9), new RegisterLearner(cluster.view(0).logId(), 3, true, false));
+        cluster.give(0, new Sender(LAYOUT.learner(0), 10), new RegisterLearner(new LogId(5), 3, true, false));
         assertThat(cluster.status(0)).isEqualTo(Status.VOTING);
     }
 
@@ -385,14 +390,14 @@ class LogFormationTests {
     void learnersThatRegisterTooEarlyAreConfirmedWhenTheLogIsFormed() {
         Cluster cluster = new Cluster();
         cluster.startNew(0);
-        cluster.give(0, new Sender(LAYOUT.learner(0), 9), new RegisterLearner(LogId.UNKNOWN, 0, true));
+        cluster.give(0, new Sender(LAYOUT.learner(0), 9), new RegisterLearner(LogId.UNKNOWN, 0, true, false));
         assertThat(cluster.toLearners).isEmpty();
         cluster.startNew(1);
         cluster.startNew(2);
         cluster.settle();
 
         assertThat(cluster.toLearners).containsExactly(new Outgoing(LAYOUT.learner(0),
-                new LearnerRegistered(cluster.view(0).logId(), 0, 0, true)));
+                new LearnerRegistered(cluster.view(0).logId(), 0, 0, true), false));
     }
 
     @Test
@@ -525,7 +530,7 @@ class LogFormationTests {
             cluster.startNew(id);
         }
         // A learner that is started with its former configuration does not know that its log has ended.
-        cluster.give(0, new Sender(LAYOUT.learner(0), 9), new RegisterLearner(former.log(), 41, true));
+        cluster.give(0, new Sender(LAYOUT.learner(0), 9), new RegisterLearner(former.log(), 41, true, false));
         cluster.settle();
         for (int id = 0; id < 3; id++) {
             AcceptorView view = Objects.requireNonNull(cluster.acceptors[id]).view(cluster.nowNanos);
@@ -649,7 +654,7 @@ class LogFormationTests {
         assertThat(cluster.status(0)).isEqualTo(Status.OUT);
 
         Memberships formed = Memberships.formed(Membership.configured(Levels.LINKS, LAYOUT, Quorums.majority(3), 1)
-                .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3))));
+                .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3))), null);
         cluster.run(0, (acceptor, effects) -> acceptor.onMemberships(formed, 1, effects));
 
         assertThat(cluster.status(0)).isEqualTo(Status.VOTING);

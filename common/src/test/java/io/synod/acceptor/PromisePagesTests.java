@@ -69,7 +69,7 @@ class PromisePagesTests {
             }
         }
         if (trimPoint > 0) {
-            bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, trimPoint));
+            bench.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, trimPoint, List.of(), 0));
             for (int learner = 0; learner < 3; learner++) {
                 bench.report(learner, 1, trimPoint);
             }
@@ -97,7 +97,8 @@ class PromisePagesTests {
         assertThat(bench.prepare(BALLOT, 17)).containsExactly(new Outgoing(AcceptorBench.LAYOUT.proposer(0),
                 new PromisePage(BALLOT, 17, PromisePage.NOTHING_ABOVE, List.of(), 0, 0, AcceptorBench.LOG,
                         AcceptorBench.STORAGE,
-                        AcceptorBench.NOTED)));
+                        AcceptorBench.NOTED),
+                false));
     }
 
     @Test

@@ -56,7 +56,7 @@ class RejoiningTests {
 
     private static Memberships formed(Quorums quorums) {
         return Memberships.formed(Membership.configured(Levels.OLDEST, LAYOUT, quorums, 1)
-                .formed(List.of(store(0), store(1), store(2))));
+                .formed(List.of(store(0), store(1), store(2))), null);
     }
 
     private static Memberships after(Memberships before, MembershipChange change, StorageId first, long start)
@@ -138,7 +138,7 @@ class RejoiningTests {
         assertThat(acceptor.rejoin(NOW, effects)).as("who asks again may go on waiting").isNull();
 
         give(LEARNER, new Report(new StorageId(1, 1), first.logId(), START, List.of()));
-        give(LEARNER, new TrimRequest(first.logId(), START - 1));
+        give(LEARNER, new TrimRequest(first.logId(), START - 1, List.of(), 0));
         assertThat(view().rejoin().stage()).isEqualTo(RejoinView.Stage.NONE);
         assertThat(acceptor.rejoin(NOW, effects)).contains("it votes");
     }

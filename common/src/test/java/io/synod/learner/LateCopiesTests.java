@@ -43,7 +43,7 @@ class LateCopiesTests {
     private static final List<StorageId> STORES =
             List.of(new StorageId(1, 10), new StorageId(1, 11), new StorageId(1, 12));
     private static final Memberships MEMBERS = Memberships
-            .formed(Membership.configured(Levels.BOUND, ON_DISK.layout(), ON_DISK.quorums(), 2).formed(STORES));
+            .formed(Membership.configured(Levels.BOUND, ON_DISK.layout(), ON_DISK.quorums(), 2).formed(STORES), null);
     private static final LogId LOG = MEMBERS.logId();
     private static final long GRACE = Math.max(ON_DISK.trim().takeOverNanos(), ON_DISK.leaseNanos()) + MILLIS;
     private static final long PEER = 7;

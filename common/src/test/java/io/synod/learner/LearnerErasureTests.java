@@ -48,7 +48,7 @@ class LearnerErasureTests {
     private Memberships members = formed(Levels.BOUND);
 
     private static Memberships formed(int level) {
-        return Memberships.formed(Membership.configured(level, LAYOUT, SETTINGS.quorums(), 2).formed(STORES));
+        return Memberships.formed(Membership.configured(level, LAYOUT, SETTINGS.quorums(), 2).formed(STORES), null);
     }
 
     private LogId log() {

@@ -150,7 +150,7 @@ class StoringTests {
                 since.add(delivered.batch());
             }
         }
-        return new LearnerRecovery(LearnerHarness.STORE, LOG, snapshot, since);
+        return new LearnerRecovery(LearnerHarness.STORE, LOG, snapshot, since, null, null);
     }
 
     @Test
@@ -213,7 +213,7 @@ class StoringTests {
         for (int acceptor = 0; acceptor < 3; acceptor++) {
             assertThat(after.sentToAcceptor(acceptor, RegisterLearner.class).getLast())
                     .as("where most learners are of another log, acceptors stop too")
-                    .isEqualTo(new RegisterLearner(LOG, 9, false));
+                    .isEqualTo(new RegisterLearner(LOG, 9, false, false));
         }
     }
 

@@ -85,7 +85,7 @@ final class Wire {
     private final ByteBuffer memory = ByteBuffer.allocate(DATAGRAM_BYTES);
     private final DatagramWriter writer =
             new DatagramWriter(new SenderHeader(CLUSTER, NodeType.PROPOSER, 0, 1), memory);
-    private final DatagramReader reader = new DatagramReader(CLUSTER, DatagramReader.ANY_IDS);
+    private final DatagramReader reader = new DatagramReader(CLUSTER, DatagramReader.ANY_IDS, Levels.OWN);
     private final PriorityQueue<Travelling> travelling =
             new PriorityQueue<>(Comparator.comparingLong(Travelling::dueNanos).thenComparingLong(Travelling::order));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
@@ -462,7 +463,7 @@ class AdmissionTests {
     }
 
     private Message lastMessageSent() {
-        DatagramReader reader = new DatagramReader(TestCluster.CLUSTER, LAYOUT);
+        DatagramReader reader = new DatagramReader(TestCluster.CLUSTER, LAYOUT, Levels.OWN);
         assertThat(reader.readHeader(ByteBuffer.wrap(cluster.inFlight.getLast().bytes()))).isNull();
         assertThat(reader.readMessages()).isNull();
         return reader.messages().getLast();

@@ -48,7 +48,8 @@ class EndedLogTests {
 
     private static Learner learnerWith(LogId log, Bytes... stored) {
         return new Learner(LearnerSettings.of(0, LAYOUT, Quorums.majority(3)),
-                new LearnerRecovery(new StorageId(1, 5), log, null, List.of(stored)), new SplittableRandom(1));
+                new LearnerRecovery(new StorageId(1, 5), log, null, List.of(stored), null, null),
+                new SplittableRandom(1));
     }
 
     private TestCluster.Host startLearner(@Nullable Continuation continuation) {

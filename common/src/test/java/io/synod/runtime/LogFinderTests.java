@@ -238,7 +238,7 @@ class LogFinderTests {
         cluster.settle();
 
         for (int i = 0; i < 3; i++) {
-            learner.sendNextRound(member.name, new RegisterLearner(ended.logId(), 4, true));
+            learner.sendNextRound(member.name, new RegisterLearner(ended.logId(), 4, true, false));
             beat(2 * BEAT_NANOS);
         }
 

@@ -43,7 +43,7 @@ class MembershipExchangeTests {
 
     private static Memberships formed(int level, long store) {
         return Memberships.formed(Membership.configured(level, LAYOUT, Quorums.majority(1), 1)
-                .formed(List.of(new StorageId(1, store))));
+                .formed(List.of(new StorageId(1, store))), null);
     }
 
     private void adopt(TestCluster.Host host, Memberships memberships) {
@@ -247,7 +247,7 @@ class MembershipExchangeTests {
         Membership byMajorities = Membership
                 .configured(Levels.OLDEST, new ClusterLayout(3, 2, 1, false), Quorums.majority(3), 1)
                 .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3)));
-        other.role().onNextRound.add(effects -> effects.adopt(Memberships.formed(byMajorities)));
+        other.role().onNextRound.add(effects -> effects.adopt(Memberships.formed(byMajorities, null)));
         cluster.settle();
         assertThat(other.node.failure()).isInstanceOf(IncompatibleNodeException.class)
                 .hasMessageContaining("formed by 3 acceptors with a phase-1 quorum of 2")
@@ -347,7 +347,7 @@ class MembershipExchangeTests {
     void aProposerKeepsTheLearnersAndProposersThatOnlyAcceptorsList() {
         ClusterLayout ofAcceptors = new ClusterLayout(1, 3, 3, false);
         adopt(proposer, Memberships.formed(Membership.configured(Levels.OLDEST, ofAcceptors, Quorums.majority(1), 2)
-                .formed(List.of(new StorageId(1, 7)))));
+                .formed(List.of(new StorageId(1, 7))), null));
         cluster.settle();
         assertThat(proposer.node.failure()).isNull();
         assertThat(proposer.node.memberships().newest().layout()).isEqualTo(ofAcceptors);

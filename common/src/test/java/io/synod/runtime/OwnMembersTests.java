@@ -29,8 +29,10 @@ class OwnMembersTests {
     @Test
     void aClientKeepsTheReplacementsOfItsProposersAndLearnersAfterARecovery() {
         Membership replaced = withProposerAndLearner(2);
-        Memberships former = Memberships.formed(withProposerAndLearner(0)).decided(new Membership(2, replaced.level(),
-                false, replaced.quorums(), 1, replaced.acceptors(), replaced.proposers(), replaced.learners()), 8, 1);
+        Memberships former = Memberships.formed(withProposerAndLearner(0), null)
+                .decided(new Membership(2, replaced.level(),
+                        false, replaced.quorums(), 1, replaced.acceptors(), replaced.proposers(), replaced.learners()),
+                        8, 1);
         client.adopt(former, cluster.now);
 
         client.adopt(Memberships.formed(replaced, new Continuation(former.logId(), 20)), cluster.now);
@@ -42,7 +44,7 @@ class OwnMembersTests {
 
     @Test
     void aClientLeavesOutTheNodesWhoseAddressesItCannotKnow() {
-        client.adopt(Memberships.formed(withProposerAndLearner(2)), cluster.now);
+        client.adopt(Memberships.formed(withProposerAndLearner(2), null), cluster.now);
 
         assertThat(client.memberships().newest().layout()).isEqualTo(cluster.layout);
     }

@@ -6,8 +6,6 @@ package io.synod.acceptor.state;
  */
 public final class UnreadableBatchException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     public UnreadableBatchException(String message) {
         super(message);
     }

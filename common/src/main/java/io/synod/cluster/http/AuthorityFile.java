@@ -1,8 +1,9 @@
 package io.synod.cluster.http;
 
+import io.synod.cluster.property.TextFile;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -31,7 +32,7 @@ final class AuthorityFile implements Supplier<SSLContext> {
 
     AuthorityFile(Path file) throws IOException, GeneralSecurityException {
         this.file = file;
-        this.pem = read(file);
+        this.pem = TextFile.bytes(file, BYTES_MAX);
         this.context = trusting(pem);
     }
 
@@ -40,7 +41,8 @@ final class AuthorityFile implements Supplier<SSLContext> {
     public synchronized SSLContext get() {
         try {
             // A pipe, such as a shell makes for <(...), can be read only once.
-            byte[] now = Files.readAttributes(file, BasicFileAttributes.class).isOther() ? pem : read(file);
+            byte[] now = Files.readAttributes(file, BasicFileAttributes.class).isOther() ? pem
+                    : TextFile.bytes(file, BYTES_MAX);
             if (!Arrays.equals(now, pem)) {
                 context = trusting(now);
                 pem = now;
@@ -54,16 +56,6 @@ final class AuthorityFile implements Supplier<SSLContext> {
             }
         }
         return context;
-    }
-
-    private static byte[] read(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-            if (bytes.length > BYTES_MAX) {
-                throw new IOException("it has more than " + BYTES_MAX + " bytes");
-            }
-            return bytes;
-        }
     }
 
     private static SSLContext trusting(byte[] pem) throws IOException, GeneralSecurityException {

@@ -3,6 +3,7 @@ package io.synod.cluster.key;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.protocol.Digest;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -72,20 +73,20 @@ public record HttpToken(String name, HttpRole role, byte[] hash, Grant grant) {
         String[] entryAndRights = BEFORE_RIGHTS.matcher(text.strip()).replaceFirst("$1\n").split("\n", 2);
         String[] parts = entryAndRights[0].split(":", -1);
         if (parts.length != 3) {
-            throw wrong(property, "(" + parts.length + " parts)", "must be NAME:ROLE:HASH");
+            throw new ConfigurationException(property, "(" + parts.length + " parts)", "must be NAME:ROLE:HASH");
         }
         if (!NAME.matcher(parts[0]).matches()) {
-            throw wrong(property, "(another name)",
+            throw new ConfigurationException(property, "(another name)",
                     "the name must be 1 to 64 letters, digits, dots, dashes and underscores");
         }
         HttpRole role = role(parts[1]);
         if (role == null) {
-            throw wrong(property, parts[0] + ":...",
+            throw new ConfigurationException(property, parts[0] + ":...",
                     "the role, the second part, must be reader, submitter or operator");
         }
         byte[] hash = hash(parts[2]);
         if (hash == null) {
-            throw wrong(property, parts[0] + ":" + parts[1] + ":...",
+            throw new ConfigurationException(property, parts[0] + ":" + parts[1] + ":...",
                     "the hash, the third part, must be a SHA-256, 64 digits in hexadecimal or 44 characters of"
                             + " Base64 ('synod token NAME ROLE' makes a token and its entry)");
         }
@@ -93,21 +94,13 @@ public record HttpToken(String name, HttpRole role, byte[] hash, Grant grant) {
             return new HttpToken(parts[0], role, hash, entryAndRights.length == 1 ? Grant.ALL
                     : Grant.parse(List.of(entryAndRights[1].split("\\s+", -1))));
         } catch (IllegalArgumentException e) {
-            throw wrong(property, parts[0] + ":" + parts[1] + ":...", String.valueOf(e.getMessage()));
+            throw new ConfigurationException(property, parts[0] + ":" + parts[1] + ":...",
+                    String.valueOf(e.getMessage()));
         }
-    }
-
-    private static ConfigurationException wrong(String property, String shown, String wanted) {
-        return new ConfigurationException(property, shown, wanted);
     }
 
     private static @Nullable HttpRole role(String text) {
-        for (HttpRole role : HttpRole.values()) {
-            if (role.label().equals(text)) {
-                return role;
-            }
-        }
-        return null;
+        return Arrays.stream(HttpRole.values()).filter(role -> role.label().equals(text)).findFirst().orElse(null);
     }
 
     private static byte @Nullable [] hash(String text) {

@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConfigurationException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     /**
      * Creates the exception for a wrong or missing value.
      *

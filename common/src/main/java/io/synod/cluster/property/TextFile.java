@@ -49,12 +49,17 @@ public final class TextFile {
      * @throws IOException if it cannot be read, or is in another encoding
      */
     public static String read(Path file, int bytesMax, Comments comments) throws IOException {
+        return decode(bytes(file, bytesMax), comments);
+    }
+
+    /** Reads a file or a pipe, and refuses one that has more bytes than the limit. */
+    public static byte[] bytes(Path file, int bytesMax) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(bytesMax + 1);
             if (bytes.length > bytesMax) {
                 throw new IOException("it has more than " + bytesMax + " bytes");
             }
-            return decode(bytes, comments);
+            return bytes;
         }
     }
 

@@ -411,7 +411,7 @@ public final class AcceptorTracker {
      * registration, and the learner sends no further registration after it.
      */
     void tellOtherLog(long delivered, Effects effects) {
-        effects.send(settings.layout().acceptorNodes(), new RegisterLearner(logId, delivered, false));
+        effects.send(settings.layout().acceptorNodes(), new RegisterLearner(logId, delivered, false, false));
     }
 
     /**

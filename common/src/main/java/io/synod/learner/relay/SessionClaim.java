@@ -24,11 +24,6 @@ public record SessionClaim(Digest secret, LogId log, @Nullable SessionId session
     /** How many values of a session may lack their outcomes. No cluster can be formed with a smaller window. */
     public static final int WINDOW = SessionLimits.FLOOR.windowMax();
 
-    /** Makes a claim that takes no proofs. */
-    public SessionClaim(Digest secret, LogId log, @Nullable SessionId session, long oldest, long through) {
-        this(secret, log, session, oldest, through, false);
-    }
-
     /** Returns the nonce of the session (rule U2). */
     Digest nonce() {
         return Digest.of(

@@ -21,14 +21,8 @@ public record LearnerRecovery(
         StorageId storageId, LogId logId, @Nullable LearnerSnapshot snapshot, Iterable<Bytes> since,
         @Nullable StoreDamage damage, @Nullable SuspectLog suspectLog) {
 
-    /** Creates the recovered state of a store that is neither damaged nor suspect. */
-    public LearnerRecovery(
-            StorageId storageId, LogId logId, @Nullable LearnerSnapshot snapshot, Iterable<Bytes> since) {
-        this(storageId, logId, snapshot, since, null, null);
-    }
-
     /** Returns what a new store remembers: only its id. */
     public static LearnerRecovery empty(StorageId storageId) {
-        return new LearnerRecovery(storageId, LogId.UNKNOWN, null, List.of());
+        return new LearnerRecovery(storageId, LogId.UNKNOWN, null, List.of(), null, null);
     }
 }

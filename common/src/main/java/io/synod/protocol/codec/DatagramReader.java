@@ -52,11 +52,6 @@ public final class DatagramReader {
     private int level = Levels.OLDEST;
     private long log;
 
-    /** Creates a reader that accepts the protocol levels that this build speaks. */
-    public DatagramReader(long clusterId, ClusterLayout layout) {
-        this(clusterId, layout, Levels.OWN);
-    }
-
     /**
      * Makes a reader.
      *
@@ -288,6 +283,10 @@ public final class DatagramReader {
             return RejectReason.MESSAGE_TYPE;
         }
         reader.reset(buffer, body, body + length);
+        return decode(type);
+    }
+
+    private @Nullable RejectReason decode(MessageType type) {
         Message message = decoder.decode(type, level, reader);
         if (message == null) {
             return reader.rejected();
@@ -362,12 +361,7 @@ public final class DatagramReader {
             return RejectReason.MESSAGE_TYPE;
         }
         reader.reset(joined.slice(1, joined.length() - 1));
-        Message message = decoder.decode(type, level, reader);
-        if (message == null) {
-            return reader.rejected();
-        }
-        messages.add(message);
-        return null;
+        return decode(type);
     }
 
     ByteBuffer buffer() {

@@ -51,7 +51,6 @@ public record MembershipChange(
 
     /** Thrown when a change cannot be made. The message explains the reason to the operator. */
     public static final class RefusedException extends Exception {
-        private static final long serialVersionUID = 1L;
 
         private final boolean passing;
 

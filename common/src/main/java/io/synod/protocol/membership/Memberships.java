@@ -38,11 +38,6 @@ public record Memberships(LogId logId, LogId continues, Membership newest, long 
         return new Memberships(logId, LogId.UNKNOWN, own, 1, null, 1);
     }
 
-    /** Returns the initial memberships of a newly formed log. */
-    public static Memberships formed(Membership first) {
-        return formed(first, null);
-    }
-
     /**
      * Returns the initial memberships of a newly formed log. If the log continues a former log, its first membership
      * starts after the last instance taken over. The new log's id is then a hash that also covers that last instance

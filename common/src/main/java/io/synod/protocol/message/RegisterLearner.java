@@ -15,10 +15,4 @@ import io.synod.protocol.LogId;
  *     values
  */
 public record RegisterLearner(LogId logId, long delivered, boolean values, boolean envelopes)
-        implements AcceptorMessage {
-
-    /** Creates a request for votes only or for whole batches, without envelopes. */
-    public RegisterLearner(LogId logId, long delivered, boolean values) {
-        this(logId, delivered, values, false);
-    }
-}
+        implements AcceptorMessage {}

@@ -17,9 +17,4 @@ public record ResendRequest(long first, long last, boolean values, boolean envel
      * datagrams, so the answer may be larger than the receiver's socket buffer.
      */
     public static final int LINK_ANSWER_BYTES = 1 << 20;
-
-    /** Creates a request for votes only or for whole batches, without envelopes. */
-    public ResendRequest(long first, long last, boolean values) {
-        this(first, last, values, false);
-    }
 }

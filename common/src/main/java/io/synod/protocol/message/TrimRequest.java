@@ -19,9 +19,4 @@ public record TrimRequest(LogId logId, long instance, List<Integer> excluded, lo
     public TrimRequest {
         excluded = List.copyOf(excluded);
     }
-
-    /** Creates a request that excludes no learner. */
-    public TrimRequest(LogId logId, long instance) {
-        this(logId, instance, List.of(), 0);
-    }
 }

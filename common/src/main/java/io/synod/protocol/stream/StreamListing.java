@@ -34,19 +34,14 @@ public record StreamListing(LogId log, List<Item> streams, @Nullable String next
         int itemBytesMax = 1 + StreamLimits.NAME_BYTES_MAX + LogPosition.BYTES + Long.BYTES;
         // The head is shorter than the longest item.
         ByteBuffer out = ByteBuffer.allocate((streams.size() + 1) * itemBytesMax);
-        putName(next == null ? "" : next, out.putLong(log.value()).put((byte) (isComplete ? 1 : 0)));
+        AtomicAppend.writeName(next == null ? "" : next, out.putLong(log.value()).put((byte) (isComplete ? 1 : 0)));
         out.putShort((short) streams.size());
         for (Item item : streams) {
-            putName(item.name, out);
+            AtomicAppend.writeName(item.name, out);
             item.last.writeTo(out);
             out.putLong(item.millis);
         }
         return Bytes.wrap(out.array(), 0, out.position()).toByteArray();
-    }
-
-    private static void putName(String name, ByteBuffer out) {
-        Bytes bytes = Bytes.ofUtf8(name);
-        bytes.writeTo(out.put((byte) bytes.length()));
     }
 
     /** Decodes a page; returns null if the bytes are cut short. */

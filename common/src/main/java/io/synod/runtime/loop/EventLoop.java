@@ -65,11 +65,8 @@ public final class EventLoop implements Loop, Runnable, CommitReports {
     /** An idle loop runs a round at least this often, so that the time of its last round shows whether it is alive. */
     private static final long WAIT_NANOS_MAX = 1_000_000_000L;
 
-    private sealed interface Report permits Durable, NotDurable {}
-
-    private record Durable(long number) implements Report {}
-
-    private record NotDurable(long number, Throwable cause) implements Report {}
+    /** @param failure null if the commit is durable */
+    private record Report(long number, @Nullable Throwable failure) {}
 
     private final Node node;
     private final Transport transport;
@@ -371,20 +368,16 @@ public final class EventLoop implements Loop, Runnable, CommitReports {
     }
 
     private boolean takeReport() {
-        if (report.get() == null) {
+        Report taken = report.get() == null ? null : report.getAndSet(null);
+        if (taken == null) {
             return false;
         }
-        return switch (report.getAndSet(null)) {
-            case Durable r -> {
-                node.committed(r.number, roundNanos);
-                yield true;
-            }
-            case NotDurable r -> {
-                node.commitFailed(r.number, r.cause, roundNanos);
-                yield true;
-            }
-            case null -> false;
-        };
+        if (taken.failure == null) {
+            node.committed(taken.number, roundNanos);
+        } else {
+            node.commitFailed(taken.number, taken.failure, roundNanos);
+        }
+        return true;
     }
 
     @Override
@@ -461,7 +454,7 @@ public final class EventLoop implements Loop, Runnable, CommitReports {
         if (ownership.isHere()) {
             node.committed(number, roundNanos);
         } else {
-            put(new Durable(number));
+            put(new Report(number, null));
         }
     }
 
@@ -470,7 +463,7 @@ public final class EventLoop implements Loop, Runnable, CommitReports {
         if (ownership.isHere()) {
             node.commitFailed(number, cause, roundNanos);
         } else {
-            put(new NotDurable(number, cause));
+            put(new Report(number, cause));
         }
     }
 

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LoopUnavailableException extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     public LoopUnavailableException(String message) {
         super(message);
     }

@@ -50,8 +50,6 @@ public final class NodeCounters {
 
     private final AtomicLongArray counters = new AtomicLongArray(FIXED + RejectReason.values().length);
 
-    public NodeCounters() {}
-
     /** Datagrams, or messages in them, that were rejected for the given reason. */
     public long rejected(RejectReason reason) {
         return get(index(reason));

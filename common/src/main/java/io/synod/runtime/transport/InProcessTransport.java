@@ -29,8 +29,6 @@ public final class InProcessTransport implements Transport {
      */
     private static final class Address extends SocketAddress {
 
-        private static final long serialVersionUID = 1L;
-
         private final transient InProcessTransport transport;
 
         Address(InProcessTransport transport) {

@@ -9,13 +9,13 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,16 +28,6 @@ import org.jspecify.annotations.Nullable;
  * every second, because the peer may have restarted at another address.
  */
 public final class PeerDirectory implements AutoCloseable {
-
-    /** Tells how long a peer has been silent. */
-    @FunctionalInterface
-    public interface Silence {
-
-        /**
-         * Returns how many nanoseconds ago the peer's last valid datagram arrived; {@link Long#MAX_VALUE} for never.
-         */
-        long nanos(NodeId peer);
-    }
 
     /**
      * A description of a peer, for display to operators.
@@ -91,7 +81,7 @@ public final class PeerDirectory implements AutoCloseable {
     private final Map<NodeId, Entry> entries = new ConcurrentHashMap<>();
     private final NameResolver resolver;
     private final BiConsumer<Peer, @Nullable InetSocketAddress> onMove;
-    private volatile Silence silence = peer -> Long.MAX_VALUE;
+    private volatile ToLongFunction<NodeId> silence = peer -> Long.MAX_VALUE;
     /** The nodes of the membership that was used last. */
     private volatile Set<NodeId> memberNodes = Set.of();
     private @Nullable PeriodicTask thread;
@@ -121,14 +111,10 @@ public final class PeerDirectory implements AutoCloseable {
      */
     public void use(Membership members) {
         ClusterLayout layout = members.layout();
-        Set<NodeId> nodes = new HashSet<>();
-        members.acceptors().forEach(member -> nodes.add(layout.acceptor(member.id())));
-        members.proposers().forEach(member -> nodes.add(layout.proposer(member.id())));
-        members.learners().forEach(member -> nodes.add(layout.learner(member.id())));
         use(members.acceptors(), layout::acceptor);
         use(members.proposers(), layout::proposer);
         use(members.learners(), layout::learner);
-        memberNodes = nodes;
+        memberNodes = members.nodes();
     }
 
     private void use(List<Member> members, IntFunction<NodeId> nodeOf) {
@@ -165,8 +151,11 @@ public final class PeerDirectory implements AutoCloseable {
         }
     }
 
-    /** Sets the function that tells how long a peer has been silent. */
-    public void setSilence(Silence newSilence) {
+    /**
+     * Sets the function that tells how many nanoseconds ago a peer's last valid datagram arrived, or
+     * {@link Long#MAX_VALUE} if none has.
+     */
+    public void setSilence(ToLongFunction<NodeId> newSilence) {
         this.silence = newSilence;
     }
 
@@ -188,7 +177,7 @@ public final class PeerDirectory implements AutoCloseable {
     void resolve() {
         boolean full = lookups++ % LOOKUPS_PER_FULL == 0;
         for (Entry entry : entries.values()) {
-            if (!entry.literal && (full || entry.address == null || silence.nanos(entry.node) > SILENCE_NANOS)) {
+            if (!entry.literal && (full || entry.address == null || silence.applyAsLong(entry.node) > SILENCE_NANOS)) {
                 resolve(entry);
             }
         }

@@ -69,7 +69,7 @@ class AcceptorTrackerTests {
         assertThat(harness.sent(RegisterLearner.class)).hasSize(3);
         assertThat(harness.sent(RegisterLearner.class)).filteredOn(RegisterLearner::values).hasSize(1);
         assertThat(harness.sentToAcceptor(source(), RegisterLearner.class))
-                .containsExactly(new RegisterLearner(LogId.UNKNOWN, 0, true));
+                .containsExactly(new RegisterLearner(LogId.UNKNOWN, 0, true, false));
     }
 
     @Test

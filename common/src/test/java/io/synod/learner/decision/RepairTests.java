@@ -119,7 +119,7 @@ class RepairTests {
     void aMissingBatchIsAskedForFromOneAcceptorAndThenFromTheNext() {
         harness.vote(0, 1, 1, VALUE).vote(1, 1, 1, VALUE).round();
         harness.pass(2 * MILLIS);
-        assertThat(harness.sent(ResendRequest.class)).containsExactly(new ResendRequest(1, 1, true));
+        assertThat(harness.sent(ResendRequest.class)).containsExactly(new ResendRequest(1, 1, true, false));
         harness.pass(30 * MILLIS);
         for (int acceptor = 0; acceptor < 3; acceptor++) {
             assertThat(harness.sentToAcceptor(acceptor, ResendRequest.class)).isNotEmpty();
@@ -176,7 +176,7 @@ class RepairTests {
                 assertThat(harness.sent(ResendRequest.class)).as("while the answer arrives").isEmpty();
                 harness.value(other, instance, 1, QUARTER_ANSWER).round();
             }
-            assertThat(harness.sent(ResendRequest.class)).containsExactly(new ResendRequest(first + 4, 12, true))
+            assertThat(harness.sent(ResendRequest.class)).containsExactly(new ResendRequest(first + 4, 12, true, false))
                     .isEqualTo(harness.sentToAcceptor(other, ResendRequest.class));
         }
     }
@@ -371,7 +371,7 @@ class RepairTests {
         small.decide(1, large).round();
         assertThat(small.deliveredInstances()).containsExactly(1L, 2L);
         small.pass(3 * MILLIS);
-        assertThat(small.sent(ResendRequest.class)).contains(new ResendRequest(3, 3, true));
+        assertThat(small.sent(ResendRequest.class)).contains(new ResendRequest(3, 3, true, false));
         small.decide(3, large).round();
         assertThat(small.deliveredInstances()).containsExactly(1L, 2L, 3L);
     }
@@ -400,7 +400,7 @@ class RepairTests {
         assertThat(small.learner().delivered()).as("the nearest of the batches ahead have stayed").isEqualTo(24);
         small.forget();
         small.pass(30 * MILLIS);
-        assertThat(small.sent(ResendRequest.class)).contains(new ResendRequest(25, 30, true));
+        assertThat(small.sent(ResendRequest.class)).contains(new ResendRequest(25, 30, true, false));
     }
 
     @Test

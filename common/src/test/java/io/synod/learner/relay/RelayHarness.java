@@ -46,7 +46,7 @@ final class RelayHarness {
 
     /** Opens a session by a new claim. */
     SessionId open(Digest secret) {
-        long claim = claim(new SessionClaim(secret, LogId.UNKNOWN, null, 0, 0));
+        long claim = claim(new SessionClaim(secret, LogId.UNKNOWN, null, 0, 0, false));
         decideSubmits();
         return ((SessionReport.Opened) takeEvents(claim).getFirst()).session();
     }

@@ -77,7 +77,7 @@ class RelayTests {
     void nothingIsRelayedBelowLevelFive() {
         RelayHarness old = new RelayHarness(Levels.RELAYING - 1);
 
-        long claim = old.claim(new SessionClaim(OTHER_SECRET, LogId.UNKNOWN, null, 0, 0));
+        long claim = old.claim(new SessionClaim(OTHER_SECRET, LogId.UNKNOWN, null, 0, 0, false));
 
         assertThat(old.takeEvents(claim)).singleElement().isInstanceOf(Denied.class).asString()
                 .contains("level 4", "synod upgrade");
@@ -90,8 +90,8 @@ class RelayTests {
         host.decideSubmits();
 
         for (Digest wrong : new Digest[] {OTHER_SECRET,
-                new SessionClaim(RelayHarness.SECRET, LOG, null, 0, 0).nonce()}) {
-            long stranger = host.claim(new SessionClaim(wrong, LOG, session, 1, 1));
+                new SessionClaim(RelayHarness.SECRET, LOG, null, 0, 0, false).nonce()}) {
+            long stranger = host.claim(new SessionClaim(wrong, LOG, session, 1, 1, false));
             host.submit(stranger, values(2, "forged"));
 
             assertThat(host.takeEvents(stranger)).containsExactly(new Unknown(1, SessionClaim.WINDOW),
@@ -106,9 +106,9 @@ class RelayTests {
         host.submit(owner, Batches.batch().values(session, 1, "a").close(session).bytes());
         host.decideSubmits();
 
-        assertThat(host.takeEvents(host.claim(new SessionClaim(OTHER_SECRET, LOG, session, 1, 1))))
+        assertThat(host.takeEvents(host.claim(new SessionClaim(OTHER_SECRET, LOG, session, 1, 1, false))))
                 .containsExactly(new Unknown(1, SessionClaim.WINDOW), new Ended(Long.MAX_VALUE));
-        assertThat(host.takeEvents(host.claim(new SessionClaim(RelayHarness.SECRET, LOG, session, 1, 1))))
+        assertThat(host.takeEvents(host.claim(new SessionClaim(RelayHarness.SECRET, LOG, session, 1, 1, false))))
                 .containsExactly(new Placed(1, 1, 2, 0), new Ended(Long.MAX_VALUE));
     }
 
@@ -308,7 +308,7 @@ class RelayTests {
     private static void claimAtRandom(RelayHarness at, SessionId named, SplittableRandom random) {
         ByteBuffer claim = SessionMessages.write(
                 new SessionClaim(OTHER_SECRET, LOG, random.nextInt(8) == 0 ? null : named, number(random),
-                        number(random)));
+                        number(random), false));
         byte[] bytes = new byte[claim.capacity()];
         claim.clear().get(bytes);
         try {

@@ -27,7 +27,7 @@ class DeliveredChangesTests {
     private static final Membership FIRST = Membership
             .configured(Levels.OLDEST, SETTINGS.layout(), SETTINGS.quorums(), 1)
             .formed(List.of(new StorageId(1, 1), new StorageId(1, 2), new StorageId(1, 3)));
-    private static final Memberships FORMED = Memberships.formed(FIRST);
+    private static final Memberships FORMED = Memberships.formed(FIRST, null);
 
     private static Membership membership(int number) {
         return new Membership(number, FIRST.level(), FIRST.replicas(), FIRST.quorums(), FIRST.trimQuorum(),
@@ -40,7 +40,7 @@ class DeliveredChangesTests {
 
     private static LearnerHarness restarted(Bytes... log) {
         return new LearnerHarness(SETTINGS,
-                new LearnerRecovery(LearnerHarness.STORE, FORMED.logId(), null, List.of(log)),
+                new LearnerRecovery(LearnerHarness.STORE, FORMED.logId(), null, List.of(log), null, null),
                 new LearnerRules()).start();
     }
 
@@ -87,7 +87,7 @@ class DeliveredChangesTests {
         Continuation continuation = new Continuation(FORMED.logId(), 3);
         Memberships anew = Memberships.formed(FIRST, continuation);
         LearnerHarness harness = new LearnerHarness(SETTINGS, new LearnerRecovery(LearnerHarness.STORE, anew.logId(),
-                null, List.of(Bytes.EMPTY, change(2), Bytes.EMPTY, change(2))), new LearnerRules()).start();
+                null, List.of(Bytes.EMPTY, change(2), Bytes.EMPTY, change(2)), null, null), new LearnerRules()).start();
         tell(harness, anew);
         assertThat(harness.adopted).isEqualTo(anew.decided(membership(2), DISTANCE, 4));
     }

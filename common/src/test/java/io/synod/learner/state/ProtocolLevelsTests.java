@@ -48,7 +48,7 @@ class ProtocolLevelsTests {
 
     @Test
     void aStoreIsReplayedAtTheLevelOfEachInstance() {
-        LearnerRecovery stored = new LearnerRecovery(LearnerHarness.STORE, LearnerHarness.LOG, null, LOG);
+        LearnerRecovery stored = new LearnerRecovery(LearnerHarness.STORE, LearnerHarness.LOG, null, LOG, null, null);
         assertThat(malformed(LogState.of(stored, new LearnerRules()))).isEqualTo(2);
     }
 

@@ -22,7 +22,7 @@ class CodecFuzzTests {
 
     private static final int CLUSTER = 77;
 
-    private final DatagramReader reader = new DatagramReader(CLUSTER, Samples.LAYOUT);
+    private final DatagramReader reader = new DatagramReader(CLUSTER, Samples.LAYOUT, Levels.OWN);
     private final Reassembler reassembler = new Reassembler(64, 40 << 20, 1_000_000);
     private final Map<RejectReason, Integer> reasons = new EnumMap<>(RejectReason.class);
     private int decoded;

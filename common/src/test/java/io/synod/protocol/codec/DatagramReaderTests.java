@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.StorageId;
@@ -30,7 +31,7 @@ class DatagramReaderTests {
     private static final SenderHeader SENDER = new SenderHeader(CLUSTER, NodeType.PROPOSER, 1, 0x1112131415161718L);
     private static final Ballot BALLOT = new Ballot(3, 1, 0x1112131415161718L);
 
-    private final DatagramReader reader = new DatagramReader(CLUSTER, Samples.LAYOUT);
+    private final DatagramReader reader = new DatagramReader(CLUSTER, Samples.LAYOUT, Levels.OWN);
 
     @Test
     void theHeaderHasTheseBytes() {
@@ -51,7 +52,7 @@ class DatagramReaderTests {
                 .isEqualTo("04" + "0025" + ballot + "0000000000000006" + "0000000000001234" + "00");
         assertThat(body(new Accepted(BALLOT, 6, 0x1234, Bytes.ofUtf8("abc"))))
                 .isEqualTo("04" + "0028" + ballot + "0000000000000006" + "0000000000001234" + "01" + "616263");
-        assertThat(body(new ResendRequest(1, 9, true)))
+        assertThat(body(new ResendRequest(1, 9, true, false)))
                 .isEqualTo("0d" + "0011" + "0000000000000001" + "0000000000000009" + "01");
         assertThat(body(new PromisePage(
                 BALLOT,
@@ -138,8 +139,8 @@ class DatagramReaderTests {
         assertField(new Heartbeat(new LogId(0xAB), BALLOT, -1));
         assertField(new LeaderHint(3));
         assertField(new LeaderHint(-2));
-        assertField(new ResendRequest(5, 4, true));
-        assertField(new ResendRequest(0, 4, true));
+        assertField(new ResendRequest(5, 4, true, false));
+        assertField(new ResendRequest(0, 4, true, false));
         assertField(promise(5, 4, List.of()));
         assertField(promise(5, 6, List.of(entry(4))));
         assertField(promise(5, 6, List.of(entry(7))));

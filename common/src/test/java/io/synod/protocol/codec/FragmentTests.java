@@ -36,7 +36,7 @@ class FragmentTests {
 
     private final Random random = new Random(3);
     private final DatagramReader reader =
-            new DatagramReader(77, new ClusterLayout(Quorums.ACCEPTORS_MAX, 3, 2, false));
+            new DatagramReader(77, new ClusterLayout(Quorums.ACCEPTORS_MAX, 3, 2, false), Levels.OWN);
     private Reassembler reassembler = new Reassembler(16, 64L << 20, 1_000);
     private NodeId sender = NodeId.of(NodeType.PROPOSER, 0);
     private long now;

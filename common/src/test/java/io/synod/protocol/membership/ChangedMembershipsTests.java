@@ -23,7 +23,8 @@ class ChangedMembershipsTests {
 
     private static final Memberships FORMED = Memberships.formed(
             Membership.configured(1, new ClusterLayout(2, 1, 1, false), Quorums.majority(2), 1)
-                    .formed(List.of(FIRST, SECOND)));
+                    .formed(List.of(FIRST, SECOND)),
+            null);
 
     private static LogEntry.Members replaced(Membership before, StorageId store) throws RefusedException {
         NodeId acceptor = NodeId.parse("acceptor-1");

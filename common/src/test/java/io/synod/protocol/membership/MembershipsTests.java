@@ -26,7 +26,7 @@ class MembershipsTests {
         return Membership.configured(Levels.OLDEST, LAYOUT, quorums, 2);
     }
 
-    private final Memberships formed = Memberships.formed(configured(Quorums.majority(3)).formed(STORES));
+    private final Memberships formed = Memberships.formed(configured(Quorums.majority(3)).formed(STORES), null);
 
     private Membership numbered(int number) {
         Membership first = formed.newest();
@@ -89,7 +89,7 @@ class MembershipsTests {
         List<StorageId> stores = Collections.nCopies(Quorums.ACCEPTORS_MAX, new StorageId(1, 10));
         Memberships memberships = Memberships.formed(Membership
                 .configured(Levels.OLDEST, largest, Quorums.majority(Quorums.ACCEPTORS_MAX), NodeType.IDS_MAX)
-                .formed(stores));
+                .formed(stores), null);
         assertThat(MembershipBytes.readMemberships(ByteBuffer.wrap(MembershipBytes.of(memberships))))
                 .isEqualTo(memberships);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
@@ -152,7 +153,7 @@ class SealedNodesTests {
         cluster.meet(client, acceptor);
         for (int i = 1; i <= 100; i++) {
             heartbeat(proposer, i);
-            client.role().sendNextRound(ACCEPTOR, new ResendRequest(i, i, false));
+            client.role().sendNextRound(ACCEPTOR, new ResendRequest(i, i, false, false));
             cluster.settle();
         }
         List<Message> received = List.copyOf(acceptor.role().messages());
@@ -201,7 +202,7 @@ class SealedNodesTests {
                 new PromisePage(own, 1, PromisePage.NOTHING_ABOVE, List.of(), 0, 0, log, new StorageId(1, 9),
                         List.of()),
                 new Accepted(own, 1, 0, null), new Trimmed(1), new Report(storage, log, 1, List.of()),
-                new TrimRequest(LogId.UNKNOWN, 1), new Form(storage));
+                new TrimRequest(LogId.UNKNOWN, 1, List.of(), 0), new Form(storage));
         for (Message message : forbidden) {
             long before = rejected(RejectReason.NO_RIGHT);
             client.role().sendNextRound(ACCEPTOR, message);
@@ -210,9 +211,9 @@ class SealedNodesTests {
         }
         assertThat(acceptor.role().received).isEmpty();
         // What it may send is acted on.
-        client.role().sendNextRound(ACCEPTOR, new RegisterLearner(LogId.UNKNOWN, 0, true));
+        client.role().sendNextRound(ACCEPTOR, new RegisterLearner(LogId.UNKNOWN, 0, true, false));
         cluster.settle();
-        assertThat(acceptor.role().messages()).containsExactly(new RegisterLearner(LogId.UNKNOWN, 0, true));
+        assertThat(acceptor.role().messages()).containsExactly(new RegisterLearner(LogId.UNKNOWN, 0, true, false));
     }
 
     @Test
@@ -272,7 +273,7 @@ class SealedNodesTests {
         Seals seals = new Seals(settings(NodeType.ACCEPTOR, 0, 100, KeyRing.of(one, two)));
         Peer known = new Peer(proposer.name);
         known.enter(200, 0);
-        DatagramReader reader = new DatagramReader(TestCluster.CLUSTER, LAYOUT);
+        DatagramReader reader = new DatagramReader(TestCluster.CLUSTER, LAYOUT, Levels.OWN);
         reader.expectSealed(true);
         @Nullable DatagramCipher[] kept = {};
         for (int i = 1; i <= 100; i++) {

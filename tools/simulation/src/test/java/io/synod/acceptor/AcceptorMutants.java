@@ -96,7 +96,7 @@ public final class AcceptorMutants {
                 if (!(message instanceof RegisterLearner register) || from.node().type() == NodeType.CLIENT) {
                     super.onMessage(from, message, nowNanos, effects);
                 } else if (register.logId().equals(view(nowNanos).logId())) {
-                    super.onMessage(from, new RegisterLearner(register.logId(), 0, register.values()), nowNanos,
+                    super.onMessage(from, new RegisterLearner(register.logId(), 0, register.values(), false), nowNanos,
                             effects);
                 } else {
                     for (int id = 0; id < settings.layout().learners(); id++) {

@@ -93,7 +93,7 @@ final class RandomMessages {
                 () -> new ErasureQuestion(log),
                 () -> new ErasureAnswer(log, position()),
                 this::beacon,
-                () -> new RegisterLearner(log(), position(), random.nextBoolean()),
+                () -> new RegisterLearner(log(), position(), random.nextBoolean(), false),
                 () -> new LearnerRegistered(log(), position(), position(), random.nextBoolean()),
                 DeregisterLearner::new,
                 this::resendRequest,
@@ -204,7 +204,7 @@ final class RandomMessages {
 
     private ResendRequest resendRequest() {
         long first = first();
-        return new ResendRequest(first, last(first), random.nextBoolean());
+        return new ResendRequest(first, last(first), random.nextBoolean(), false);
     }
 
     private Repropose repropose() {

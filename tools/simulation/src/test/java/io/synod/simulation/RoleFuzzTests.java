@@ -292,7 +292,7 @@ class RoleFuzzTests {
             int size = MessageSize.of(message);
             ByteBuffer buffer = ByteBuffer.allocate(size + ProtocolLimits.DATAGRAM_BYTES_MIN);
             DatagramWriter writer = new DatagramWriter(new SenderHeader(1, NodeType.CLIENT, 0, 1), buffer);
-            DatagramReader reader = new DatagramReader(1, LAYOUT);
+            DatagramReader reader = new DatagramReader(1, LAYOUT, Levels.OWN);
             assertThat(writer.append(message, size)).isTrue();
             assertThat(reader.readHeader(writer.finish(1))).isNull();
             assertThat(reader.readMessages()).as("what the decoder says of %s", message).isNull();

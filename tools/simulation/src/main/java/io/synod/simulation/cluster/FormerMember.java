@@ -114,7 +114,7 @@ final class FormerMember implements HostObserver, Host.Environment {
         records = acceptorStore == null ? null : new AcceptorRecords(acceptorStore, acceptorStore.load());
         AcceptorRecovery accepted = records == null ? AcceptorRecovery.empty(learnerStore) : records.recovery();
         LearnerRecovery delivered = learner == null ? LearnerRecovery.empty(learnerStore)
-                : new LearnerRecovery(learnerStore, log(), null, check.deliveredBy(host.id()));
+                : new LearnerRecovery(learnerStore, log(), null, check.deliveredBy(host.id()), null, null);
         HostedRoles roles = configuration.configured(host.type(), host.id(), incarnation, accepted, delivered, random);
         cluster.setWallClock(host, roles);
         learner = roles.learner();
