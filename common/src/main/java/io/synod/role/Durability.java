@@ -1,7 +1,6 @@
 package io.synod.role;
 
 import io.synod.protocol.codec.MessageType;
-
 import io.synod.protocol.message.Message;
 
 /**

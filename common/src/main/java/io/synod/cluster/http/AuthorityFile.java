@@ -1,7 +1,6 @@
 package io.synod.cluster.http;
 
 import io.synod.cluster.property.TextFile;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package io.synod.service.learner;
 
 import io.synod.boot.http.Handshakes;
-
 import io.synod.boot.http.SocketTokens;
 import io.synod.connection.Multiplexer;
 import io.synod.node.access.TokenWatch;

@@ -1,7 +1,6 @@
 package io.synod.service.learner;
 
 import io.synod.boot.http.Handshakes;
-
 import io.synod.boot.http.SocketTokens;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.learner.log.DeliveredLog;
