@@ -7,7 +7,6 @@ import static org.hamcrest.Matchers.startsWith;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
-import static org.mockito.Mockito.withSettings;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.head;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
@@ -15,6 +14,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
+import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.api.ReadApi;
 import io.synod.node.api.ValueReads;
@@ -31,7 +31,10 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -410,9 +413,18 @@ class ValueReadsTests {
     @Test
     @Tag("slow")
     void aPageLooksAtABoundedPartOfTheLogAndSaysWhereToGoOn() throws Exception {
-        LearnerStore store = mock(LearnerStore.class, withSettings().stubOnly());
-        when(store.read(anyLong())).thenAnswer(call -> Deliveries.of(call.getArgument(0), 1, "theirs"));
-        MockMvc large = stored(store, 10_000_000);
+        LearnerStore store = mock(LearnerStore.class);
+        Map<Long, Delivered> mine = new ConcurrentHashMap<>();
+        // A mock walks the stack at each call, which is too slow for the calls that are made for each instance.
+        LearnerStore quick = (LearnerStore) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {LearnerStore.class}, (_, method, arguments) -> switch (method.getName()) {
+                    case "first" -> 1L;
+                    case "stored" -> 10_000_000L;
+                    case "read" -> mine.getOrDefault(arguments[0], Deliveries.of((long) arguments[0], 1, "theirs"));
+                    default -> method.invoke(store, arguments);
+                });
+        DeliveredLog of = Logs.onStore(4, 1_000_000, quick);
+        MockMvc large = mvc(of, new Subscribers(of, new LogWatch(of), 1));
         int looked = 16 * 8_192;
         for (String wait : new String[] {"", "&wait=20000"}) {
             large.perform(get("/api/values?client=7/3" + wait))
@@ -421,7 +433,7 @@ class ValueReadsTests {
                     .andExpect(jsonPath("$.next").value(looked + 1 + ":0"))
                     .andExpect(jsonPath("$.lastInstance").value(10_000_000));
         }
-        when(store.read(looked + 5L)).thenReturn(Deliveries.of(looked + 5L, Deliveries.run(new SessionId(7, 3), 1, 0,
+        mine.put(looked + 5L, Deliveries.of(looked + 5L, Deliveries.run(new SessionId(7, 3), 1, 0,
                 Bytes.ofUtf8("mine"), Bytes.ofUtf8("mine too"))));
         large.perform(get("/api/values?client=7/3&limit=1&from=" + (looked + 1)))
                 .andExpect(jsonPath("$.values[0].value").value("mine"))
