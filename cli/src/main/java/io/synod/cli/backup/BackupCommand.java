@@ -94,7 +94,7 @@ public final class BackupCommand extends Subcommand {
             if (tried == null || !tried.hasMetDamage()) {
                 throw e;
             }
-            // The learner knows of its damage now, so it has healed, or says that it holds less than another.
+            // The learner knows of its damage now, so it has repaired it, or says that it holds less than another.
             say("the backup begins again, since " + e.getMessage());
             return attempt(directory, true);
         }

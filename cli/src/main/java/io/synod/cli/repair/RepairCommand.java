@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
 @Command(name = "repair", description = {
         "Fills the instances that no member has, from a backup or a store that was set aside.",
         "The cluster goes on in its log, and erased values stay erased. One learner takes the instances, and the "
-                + "others heal from it. If that learner cannot read the directory on its own host, the command sends "
-                + "it the whole store. The learner needs room for that, and deletes it when the command ends.",
+                + "others copy them from it. If that learner cannot read the directory on its own host, the command "
+                + "sends it the whole store. The learner needs room for that, and deletes it when the command ends.",
         "The exit status is 0 if nothing is lost any more, and 6 if something still is. It is 3 if the directory or "
                 + "the request is refused, and 5 if a learner that is needed does not answer."
 })
@@ -61,7 +61,7 @@ public final class RepairCommand extends Subcommand {
         }
         printOut(offered == null ? "Nothing was filled, since no learner is known to lack what the others lack too."
                 + " 'synod scrub' looks for damage."
-                : history.givenUp().isEmpty() ? "Nothing is lost now. Other learners heal without a command."
+                : history.givenUp().isEmpty() ? "Nothing is lost now. Other learners repair themselves."
                         : "Still lost, and given up: " + history.givenUp().inWords() + ".");
         return ExitStatus.OK.code();
     }

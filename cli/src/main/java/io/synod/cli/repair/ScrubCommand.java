@@ -23,14 +23,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code synod scrub}: has learners check their stores now, and says what they find and heal. */
+/** {@code synod scrub}: has learners check their stores now, and says what they find and repair. */
 @Command(name = "scrub", description = {
-        "Has the learners read all that they have stored, and heal what is damaged.",
-        "Learners also do that by themselves, but more slowly. The command waits for the pass and for the healing. If "
+        "Has the learners read all that they have stored, and repair what is damaged.",
+        "Learners also do that by themselves, but more slowly. The command waits for the pass and for the repair. If "
                 + "it is interrupted, the learners go on.",
-        "The exit status is 0 if all damage is healed or given up, 1 if the learners' logs differ, and 6 if no member "
-                + "has some instances. Otherwise it is 3 if a learner cannot scrub, 4 if one makes no progress, and 5 "
-                + "if one does not answer.",
+        "The exit status is 0 if all damage is repaired or given up, 1 if the learners' logs differ, and 6 if no "
+                + "member has some instances. Otherwise it is 3 if a learner cannot scrub, 4 if one makes no progress, "
+                + "and 5 if one does not answer.",
         "Running acceptors check their stores too. The status is also 1 if the next start of a node would meet damage."
 })
 public final class ScrubCommand extends Subcommand {

@@ -35,7 +35,7 @@ record SourceStore(Path path, StoreListing listing) {
             // A folder that was set aside beside a running learner's store is not covered by that learner's lock.
             if (store.endsWith(BackupLayout.STORE) && isLocked(store.resolveSibling("lock"))) {
                 throw new CommandFailure(ExitStatus.REFUSED, "a node runs on " + directory + ", so its files change."
-                        + " Members heal each other without a command; stop any other node first");
+                        + " Members repair each other without a command; stop any other node first");
             }
             return new SourceStore(store, StoreListing.of(store));
         } catch (IOException e) {

@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
 
-/** Follows one learner through a requested pass, and through the healing of what it finds. Not thread-safe. */
+/** Follows one learner through a requested pass, and through the repair of what it finds. Not thread-safe. */
 final class WatchedScrub {
 
-    /** A learner needs a moment to heal from its own memory, so a hole that no disk has is not lost at once. */
+    /** A learner needs a moment to repair from its own memory, so a hole that no disk has is not lost at once. */
     static final Duration HOPELESS_MAX = Duration.ofSeconds(3);
     static final Duration STANDSTILL_MAX = Duration.ofMinutes(2);
 
@@ -42,12 +42,12 @@ final class WatchedScrub {
     /**
      * Takes the learner's present state, and returns whether nothing more is to be waited for.
      *
-     * @throws CommandFailure if the pass or the healing stands still
+     * @throws CommandFailure if the pass or the repair stands still
      */
     boolean isOver(HistoryStatus status, Census census, long nowNanos) {
         ScrubStatus scrub = Objects.requireNonNull(status.scrub());
         InstanceRanges open = InstanceRanges.parse(status.holes());
-        // Later passes read too, which is no progress of the healing.
+        // Later passes read too, which is no progress of the repair.
         if (!open.equals(holes) || (!hasRead() && !scrub.equals(now))) {
             movedNanos = nowNanos;
         }
@@ -69,11 +69,11 @@ final class WatchedScrub {
     }
 
     String state() {
-        return node + (hasRead() ? " heals " + holes.inWords()
+        return node + (hasRead() ? " repairs " + holes.inWords()
                 : " has read " + Objects.requireNonNullElse(now.percent(), 0) + " %");
     }
 
-    /** Says what was read, found and healed. */
+    /** Says what was read, found and repaired. Scripts may match the word "healed", so it stays. */
     String outcome() {
         long files = now.damagedFiles() - before.damagedFiles();
         InstanceRanges healed = found.minus(holes);

@@ -20,7 +20,7 @@ final class ForeignFormat {
     static @Nullable String causeOf(Bytes line) {
         String text = line.utf8().strip();
         if (text.startsWith("{")) {
-            return isMendedByUndoingCopy(text)
+            return isJsonOnceCopyIsUndone(text)
                     ? "it looks like the text format of COPY, which doubles the backslashes of JSON" + REMEDY : null;
         }
         if (SQL.matcher(text).lookingAt()) {
@@ -43,7 +43,7 @@ final class ForeignFormat {
         } + REMEDY;
     }
 
-    private static boolean isMendedByUndoingCopy(String text) {
+    private static boolean isJsonOnceCopyIsUndone(String text) {
         return !ValueLine.isJson(text) && ValueLine.isJson(text.replace("\\\\", "\\"));
     }
 }
