@@ -1,6 +1,5 @@
 package io.synod.cli;
 
-import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Subcommand;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
@@ -18,9 +17,8 @@ public final class CompletionCommand extends Subcommand {
     }
 
     @Override
-    public Integer call() {
+    protected void execute() {
         out().print(script());
         out().flush();
-        return ExitStatus.OK.code();
     }
 }

@@ -1,6 +1,5 @@
 package io.synod.cli;
 
-import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Subcommand;
 import picocli.CommandLine.Command;
 
@@ -9,8 +8,7 @@ import picocli.CommandLine.Command;
 public final class VersionCommand extends Subcommand {
 
     @Override
-    public Integer call() {
+    protected void execute() {
         spec().commandLine().printVersionHelp(out());
-        return ExitStatus.OK.code();
     }
 }

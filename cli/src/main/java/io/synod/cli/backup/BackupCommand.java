@@ -67,22 +67,22 @@ public final class BackupCommand extends Subcommand {
     private @Nullable LearnerCopy tried;
 
     @Override
-    public Integer call() throws IOException {
+    protected void execute() throws IOException {
         progress = newProgress();
         if (verify && keepFormer) {
             throw new CommandFailure(ExitStatus.USAGE,
                     "--verify makes no backup, so --keep-former does not go with it");
         }
-        BackupDirectory directory = new BackupDirectory(target.toAbsolutePath().normalize(), this::say);
-        printOut(verify ? verify(directory) : backUp(directory));
-        return ExitStatus.OK.code();
+        BackupDirectory directory = new BackupDirectory(target.toAbsolutePath().normalize(), progress::line);
+        out().println(verify ? verify(directory) : backUp(directory));
     }
 
     private String verify(BackupDirectory directory) throws IOException {
         try (CommandLock _ = directory.lockToRead()) {
             Backup backup = directory.read();
             BackupNote note = BackupCheck.requireWhole(backup, "the backup in " + target, progress);
-            backup.foreignFiles().forEach(file -> say(backup.path().resolve(file) + " is no part of the backup"));
+            backup.foreignFiles()
+                    .forEach(file -> progress.line(backup.path().resolve(file) + " is no part of the backup"));
             return target + " is whole, and holds " + note.extent();
         }
     }
@@ -95,7 +95,7 @@ public final class BackupCommand extends Subcommand {
                 throw e;
             }
             // The learner knows of its damage now, so it has repaired it, or says that it holds less than another.
-            say("the backup begins again, since " + e.getMessage());
+            progress.line("the backup begins again, since " + e.getMessage());
             return attempt(directory, true);
         }
     }
@@ -108,7 +108,7 @@ public final class BackupCommand extends Subcommand {
         ReportedLogs holdings = new ReportedLogs(roster, calls);
         JsonCalls rest = BackupSource.among(
                 learner == null ? holdings.candidates(formerNote(directory)) : List.of(roster.learner(learner)), calls,
-                this::say);
+                progress::line);
         Topology shape = roster.isTold()
                 ? new Topology(roster.members().stream().map(NodeResponse::node).toList(), roster.quorums())
                 : null;
@@ -123,7 +123,7 @@ public final class BackupCommand extends Subcommand {
             BackupNote note = gathered.note().withTopology(shape);
             BackupOverwrite overwrite = gathered.overwrite();
             if (overwrite.loss() != Loss.NOTHING) {
-                say(overwrite.words());
+                progress.line(overwrite.words());
             }
             boolean keeps = switch (overwrite.loss()) {
                 case NOTHING -> false;
@@ -161,7 +161,8 @@ public final class BackupCommand extends Subcommand {
                 // An earlier build does not say where its log begins, so that is known only now.
                 cut = requireAllowed(directory, note, holdings);
             } else {
-                say(rest.name() + " runs an earlier version, which does not check its copy, and the learner's program"
+                progress.line(rest.name()
+                        + " runs an earlier version, which does not check its copy, and the learner's program"
                         + " is not installed here to do that: upgrade the learner");
                 note = gathered.note().withoutFiles();
             }
@@ -181,12 +182,13 @@ public final class BackupCommand extends Subcommand {
         Cut cut = holdings.cutOf(next);
         List<String> others = holdings.mayBeginBefore(next);
         if (cut == Cut.NOT_POLICY || cut == Cut.DOUBTFUL) {
-            say("warning: the copy of learner " + next.learner() + " lacks the instances before " + next.first()
-                    + ", which the cluster's present policy does not explain; "
-                    + (others.isEmpty() ? "no other learner has them" : String.join(", and ", others)));
+            progress.line(
+                    "warning: the copy of learner " + next.learner() + " lacks the instances before " + next.first()
+                            + ", which the cluster's present policy does not explain; "
+                            + (others.isEmpty() ? "no other learner has them" : String.join(", and ", others)));
         }
         if (!next.holes().isEmpty()) {
-            say("warning: the copy of learner " + next.learner() + " lacks " + next.holes().inWords()
+            progress.line("warning: the copy of learner " + next.learner() + " lacks " + next.holes().inWords()
                     + ", which that learner has lost and no other has given back; 'synod status' says more");
         }
         if (keepFormer) {
@@ -204,9 +206,5 @@ public final class BackupCommand extends Subcommand {
                     + " copy with --learner " + next.learner());
         }
         return cut;
-    }
-
-    private void say(String line) {
-        progress.line(line);
     }
 }

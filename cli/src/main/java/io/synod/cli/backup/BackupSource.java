@@ -3,7 +3,6 @@ package io.synod.cli.backup;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeResponse;
 import io.synod.cluster.http.ServiceCalls;
-import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -37,21 +36,13 @@ final class BackupSource {
         say.accept(preferred.name() + " may be behind: " + why);
         for (NodeResponse candidate : candidates.subList(1, candidates.size())) {
             JsonCalls other = new JsonCalls(candidate, calls);
-            if (isCurrent(other)) {
+            if (other.tryGet(READ_INDEX, ANSWER_MAX).isOk()) {
                 say.accept("the backup comes from " + other.name() + " instead");
                 return other;
             }
         }
         say.accept("the backup may lack the latest values, and may hold values that were erased lately");
         return preferred;
-    }
-
-    private static boolean isCurrent(JsonCalls learner) {
-        try {
-            return learner.get(READ_INDEX, ANSWER_MAX).isOk();
-        } catch (IOException _) {
-            return false;
-        }
     }
 
     /** Returns null also for a refusal of the token or of the call, which the request for the copy reports better. */

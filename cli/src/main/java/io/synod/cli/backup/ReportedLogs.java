@@ -14,7 +14,6 @@ import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
 import io.synod.retention.Holding;
 import io.synod.retention.Retention;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -121,12 +120,9 @@ final class ReportedLogs {
     }
 
     private static ReportedLog askAgain(JsonCalls learner, long firstOnDisk) {
-        try {
-            return ReportedLog.of(new NodeView(learner.get("/actuator/paxos", EstimatedHoldings.ANSWER_MAX).body()),
-                    learner, firstOnDisk);
-        } catch (IOException _) {
-            return Untold.UNHEARD;
-        }
+        JsonCalls.Answer answer = learner.tryGet("/actuator/paxos", EstimatedHoldings.ANSWER_MAX);
+        return answer.status() == 0 ? Untold.UNHEARD
+                : ReportedLog.of(new NodeView(answer.body()), learner, firstOnDisk);
     }
 
     private Cut cut(ReportedLog log) {

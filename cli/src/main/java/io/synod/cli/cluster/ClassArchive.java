@@ -7,9 +7,9 @@ import io.synod.cli.shared.Progress;
 import io.synod.file.StoreFiles;
 import io.synod.protocol.Digest;
 import io.synod.protocol.NodeType;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
@@ -152,7 +152,7 @@ public record ClassArchive(Path file, List<Path> classPath) {
         // Spring reads the environment and the working directory. The ports and files there are the service's own.
         ProcessBuilder training = new ProcessBuilder(command).directory(directory.toFile());
         training.environment().keySet().removeIf(name -> name.matches("(SERVER|MANAGEMENT|SPRING|LOGGING)_.*"));
-        Process process = training.redirectErrorStream(true).redirectInput(Redirect.from(nothing()))
+        Process process = training.redirectErrorStream(true).redirectInput(new File("/dev/null"))
                 .redirectOutput(log.toFile()).start();
         try {
             if (!process.waitFor(MAKING_SECONDS_MAX, TimeUnit.SECONDS) || process.exitValue() != 0
@@ -169,10 +169,6 @@ public record ClassArchive(Path file, List<Path> classPath) {
             Files.deleteIfExists(whole);
             Files.deleteIfExists(directory.resolve(whole.getFileName() + ".config"));
         }
-    }
-
-    private static java.io.File nothing() {
-        return new java.io.File("/dev/null");
     }
 
     private static void removeOld(Path directory) throws IOException {

@@ -82,19 +82,11 @@ public record ClusterPlan(String name, int acceptors, int proposers, int learner
         }
     }
 
-    /** A plan with every id up to those numbers. */
-    ClusterPlan(String name, int acceptors, int proposers, int learners, int replicas, int portOffset,
-            @Nullable Integer trimmer, Quorums quorums, ClusterTiming timing, boolean memory, boolean sealed,
-            @Nullable Continuation continuation) {
-        this(name, acceptors, proposers, learners, replicas, portOffset, trimmer, quorums, timing, memory, sealed,
-                continuation, null, Set.of());
-    }
-
-    /** A plan of a log that begins with instance 1. */
+    /** A plan with every id up to those numbers, of a log that begins with instance 1. */
     public ClusterPlan(String name, int acceptors, int proposers, int learners, int replicas, int portOffset,
             @Nullable Integer trimmer, Quorums quorums, ClusterTiming timing, boolean memory, boolean sealed) {
         this(name, acceptors, proposers, learners, replicas, portOffset, trimmer, quorums, timing, memory, sealed,
-                null);
+                null, null, Set.of());
     }
 
     /** Returns the same for a cluster of a name, whose new log continues a former one at a protocol level. */

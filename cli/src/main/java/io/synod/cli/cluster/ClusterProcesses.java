@@ -74,9 +74,8 @@ public record ClusterProcesses(DataDirectory data) {
             }
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, "cannot run kill: " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", e);
+        } catch (InterruptedException _) {
+            throw Pause.interrupted();
         }
     }
 }

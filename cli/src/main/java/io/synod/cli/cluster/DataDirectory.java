@@ -1,5 +1,6 @@
 package io.synod.cli.cluster;
 
+import io.synod.cli.keys.KeygenCommand;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.SecretFile;
@@ -9,23 +10,18 @@ import io.synod.cluster.key.KeyFile;
 import io.synod.file.StoreFiles;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.seal.KeyRing;
-import io.synod.protocol.seal.SealKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,9 +40,9 @@ public record DataDirectory(Path path) {
     static final String CLIENT_KEYS = "keys/client.keys";
 
     private static final String CLUSTER_KEYS = "keys/cluster.keys";
-    private static final int FIRST_KEY = 1;
     private static final Pattern FAILED_RESTORE = Pattern.compile("failed-restore.*|store\\.restoring");
-    private static final Pattern PID_FILE = Pattern.compile("([a-z]+)-(\\d{1,3})\\.pid");
+    private static final Pattern PID_FILE =
+            Pattern.compile("(replica|acceptor|proposer|learner|client)-\\d{1,3}\\.pid");
 
     public static DataDirectory of(Path path) {
         return new DataDirectory(path.toAbsolutePath().normalize());
@@ -291,7 +287,7 @@ public record DataDirectory(Path path) {
         Path cluster = keyFile(NodeType.ACCEPTOR);
         Path client = keyFile(NodeType.CLIENT);
         if (!Files.exists(cluster)) {
-            SecretFile.create(cluster, KeyFile.text(KeyRing.of(SealKey.draw(FIRST_KEY, new SecureRandom()))));
+            SecretFile.create(cluster, KeygenCommand.newKeys());
         }
         KeyRing ring = KeyFile.read("the cluster's keys", cluster).forClients();
         if (!Files.exists(client) || !KeyFile.read("the clients' keys", client).equals(ring)) {
@@ -329,34 +325,15 @@ public record DataDirectory(Path path) {
 
     /** Returns the processes that were started here and not stopped since, alive or not. */
     public List<ServiceName> started() {
-        List<ServiceName> services = new ArrayList<>();
-        if (Files.isDirectory(runDirectory())) {
-            try (Stream<Path> files = Files.list(runDirectory())) {
-                files.forEach(file -> {
-                    ServiceName service = ofPidFile(file.getFileName().toString());
-                    if (service != null) {
-                        services.add(service);
-                    }
-                });
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+        if (!Files.isDirectory(runDirectory())) {
+            return List.of();
         }
-        Collections.sort(services);
-        return services;
-    }
-
-    private static @Nullable ServiceName ofPidFile(String name) {
-        Matcher matcher = PID_FILE.matcher(name);
-        if (!matcher.matches()) {
-            return null;
+        try (Stream<Path> files = Files.list(runDirectory())) {
+            return files.map(file -> file.getFileName().toString()).filter(PID_FILE.asMatchPredicate())
+                    .map(name -> ServiceName.parse(name.replace(".pid", ""))).sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        for (NodeType type : NodeType.values()) {
-            if (type.label().equals(matcher.group(1).toLowerCase(Locale.ROOT))) {
-                return new ServiceName(type, Integer.parseInt(matcher.group(2)));
-            }
-        }
-        return null;
     }
 
     /** Returns the process of a service if it lives; null if it does not, or was never started here. */

@@ -18,27 +18,23 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Starts and stops the processes of a cluster on this host. Not for several threads. */
-public final class LocalCluster {
+/**
+ * Starts and stops the processes of a cluster on this host. Not for several threads.
+ *
+ * @param launch runs the processes, which need not be the usual services
+ */
+public record LocalCluster(DataDirectory data, Launch launch) {
 
     private static final List<String> PLANNED = List.of("PAXOS_CLUSTER_", "PAXOS_QUORUM_PHASE", "PAXOS_ROLE",
             "PAXOS_ID", "PAXOS_TRANSPORT_PORT", "PAXOS_SECURITY_KEY", ClusterTiming.ENVIRONMENT);
-
-    private final DataDirectory data;
-    private final Launch launch;
 
     /** @param archive what starts are speeded up with; null to do without */
     public LocalCluster(Installation installation, DataDirectory data, ClusterPlan plan,
             @Nullable ClassArchive archive) {
         this(data, new ServiceLaunch(installation, data, plan, archive, RetentionLimits.NONE));
-    }
-
-    /** Makes a cluster whose processes need not be the usual services. */
-    public LocalCluster(DataDirectory data, Launch launch) {
-        this.data = data;
-        this.launch = launch;
     }
 
     /** Returns a short random text, for names and tokens. */
@@ -93,12 +89,8 @@ public final class LocalCluster {
      * What keeps a process alive when the terminal that this one was started from is closed. Both keep the process id.
      */
     private static List<String> detached() {
-        for (String tool : List.of("/usr/bin/setsid", "/bin/setsid", "/usr/bin/nohup")) {
-            if (Files.isExecutable(Path.of(tool))) {
-                return List.of(tool);
-            }
-        }
-        return List.of();
+        return Stream.of("/usr/bin/setsid", "/bin/setsid", "/usr/bin/nohup")
+                .filter(tool -> Files.isExecutable(Path.of(tool))).limit(1).toList();
     }
 
     /**
@@ -111,16 +103,9 @@ public final class LocalCluster {
         List<ServiceName> killed =
                 Termination.end(new ClusterProcesses(data).handles(services), service -> data.living(service) != null);
         for (ServiceName service : services) {
-            deleteQuietly(data.pidFile(service));
+            // A file that stays names a process that is gone, which every reader finds out for itself.
+            var _ = data.pidFile(service).toFile().delete();
         }
         return killed;
-    }
-
-    private static void deleteQuietly(Path file) {
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException _) {
-            // It names a process that is gone, which every reader finds out for itself.
-        }
     }
 }

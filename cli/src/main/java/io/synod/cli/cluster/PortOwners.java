@@ -3,17 +3,19 @@ package io.synod.cli.cluster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds which ports are taken, and by which process where the system shows it (Linux' {@code /proc}). */
@@ -92,52 +94,29 @@ public final class PortOwners {
         for (String table : List.of(protocol, protocol + "6")) {
             sockets.addAll(sockets(PROC.resolve("net").resolve(table), port, protocol.equals("tcp")));
         }
-        return sockets.isEmpty() ? null : holder(sockets);
+        return sockets.isEmpty() ? null : ProcessHandle.allProcesses().map(ProcessHandle::pid)
+                .filter(pid -> holds(PROC.resolve(pid.toString()), sockets)).findFirst().orElse(null);
     }
 
     /** Returns the links by which the sockets at a port show among the files of a process. */
     private static Set<String> sockets(Path table, int port, boolean listening) {
-        Set<String> links = new HashSet<>();
         String suffix = ":%04X".formatted(port);
         try {
-            for (String line : Files.readAllLines(table)) {
-                String[] fields = line.strip().split("\\s+");
-                boolean matches = fields.length > 9 && fields[1].endsWith(suffix)
-                        && (!listening || fields[3].equals(TCP_LISTEN));
-                if (matches) {
-                    links.add("socket:[" + fields[9] + "]");
-                }
-            }
+            return Files.readAllLines(table).stream().map(line -> line.strip().split("\\s+"))
+                    .filter(fields -> fields.length > 9 && fields[1].endsWith(suffix))
+                    .filter(fields -> !listening || fields[3].equals(TCP_LISTEN))
+                    .map(fields -> "socket:[" + fields[9] + "]").collect(Collectors.toSet());
         } catch (IOException _) {
             return Set.of();
         }
-        return links;
-    }
-
-    private static @Nullable Long holder(Set<String> sockets) {
-        try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
-            for (Path process : processes) {
-                if (holds(process, sockets)) {
-                    return Long.valueOf(process.getFileName().toString());
-                }
-            }
-        } catch (IOException _) {
-            return null;
-        }
-        return null;
     }
 
     private static boolean holds(Path process, Set<String> sockets) {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(process.resolve("fd"))) {
-            for (Path file : files) {
-                if (isOneOf(file, sockets)) {
-                    return true;
-                }
-            }
-        } catch (IOException _) {
+        try (Stream<Path> files = Files.list(process.resolve("fd"))) {
+            return files.anyMatch(file -> isOneOf(file, sockets));
+        } catch (IOException | UncheckedIOException _) {
             return false; // another user's, or gone meanwhile
         }
-        return false;
     }
 
     private static boolean isOneOf(Path file, Set<String> sockets) {

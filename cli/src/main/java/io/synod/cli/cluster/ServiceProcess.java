@@ -47,16 +47,11 @@ public record ServiceProcess(long pid, String token, Instant startedAt) {
 
     /** Returns a handle of the process; null when it is gone. */
     public @Nullable ProcessHandle handle() {
-        Optional<ProcessHandle> found = ProcessHandle.of(pid);
-        if (found.isEmpty() || !found.get().isAlive()) {
-            return null;
-        }
-        ProcessHandle handle = found.get();
-        String commandLine = commandLine(handle);
-        return isSame(handle, commandLine) ? handle : null;
+        return ProcessHandle.of(pid).filter(ProcessHandle::isAlive).filter(this::isSame).orElse(null);
     }
 
-    private boolean isSame(ProcessHandle handle, @Nullable String commandLine) {
+    private boolean isSame(ProcessHandle handle) {
+        String commandLine = commandLine(handle);
         if (commandLine == null) {
             return startedThen(handle);
         }

@@ -17,13 +17,7 @@ final class Termination {
     private static final long KILL_SECONDS_MAX = 5;
     private static final int POLL_MILLIS = 20;
 
-    private final Map<ServiceName, ProcessHandle> living;
-    private final Predicate<ServiceName> lives;
-
-    private Termination(Map<ServiceName, ProcessHandle> living, Predicate<ServiceName> lives) {
-        this.living = living;
-        this.lives = lives;
-    }
+    private Termination() {}
 
     /**
      * Ends those that it may.
@@ -37,7 +31,13 @@ final class Termination {
         Map<ServiceName, ProcessHandle> asked = new LinkedHashMap<>();
         processes.forEach((service, handle) -> (handle.destroy() ? asked : refused).put(service, handle));
         refused.keySet().removeIf(service -> !lives.test(service));
-        List<ServiceName> killed = new Termination(asked, lives).end();
+        awaitGone(asked, lives, TERMINATE_SECONDS_MAX);
+        List<ServiceName> killed = List.copyOf(asked.keySet());
+        asked.values().forEach(ProcessHandle::destroyForcibly);
+        awaitGone(asked, lives, KILL_SECONDS_MAX);
+        if (!asked.isEmpty()) {
+            throw new CommandFailure(ExitStatus.FAILED, "cannot end " + asked);
+        }
         if (!refused.isEmpty()) {
             throw new CommandFailure(ExitStatus.FAILED, "the system does not let you end "
                     + refused.entrySet().stream().map(Termination::describe).collect(Collectors.joining(", ")));
@@ -51,18 +51,8 @@ final class Termination {
                 + handle.info().user().map(user -> " of the user " + user).orElse("") + ")";
     }
 
-    private List<ServiceName> end() {
-        awaitGone(TERMINATE_SECONDS_MAX);
-        List<ServiceName> killed = List.copyOf(living.keySet());
-        living.values().forEach(ProcessHandle::destroyForcibly);
-        awaitGone(KILL_SECONDS_MAX);
-        if (!living.isEmpty()) {
-            throw new CommandFailure(ExitStatus.FAILED, "cannot end " + living);
-        }
-        return killed;
-    }
-
-    private void awaitGone(long secondsMax) {
+    private static void awaitGone(Map<ServiceName, ProcessHandle> living, Predicate<ServiceName> lives,
+            long secondsMax) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax);
         while (true) {
             living.keySet().removeIf(service -> !lives.test(service));

@@ -80,66 +80,64 @@ public final class KeygenCommand extends Subcommand {
     private @Nullable Step step;
 
     @Override
-    public Integer call() {
-        Step taken = step;
-        Path from = taken == null ? null : taken.from;
-        if (id != null && taken != null && !taken.add) {
+    protected void execute() {
+        if (id != null && step != null && !step.add) {
             throw new CommandFailure(ExitStatus.USAGE,
                     "--id is given, but this step makes no key; leave the option out");
         }
-        if (from != null) {
-            derive(from);
-        } else if (taken != null) {
-            change(taken);
-        } else {
+        if (step == null) {
             make(KeyRing.of(SealKey.draw(number(1), new SecureRandom())));
+        } else if (step.from != null) {
+            derive(step.from);
+        } else {
+            change(step.rotation());
         }
-        return ExitStatus.OK.code();
+    }
+
+    /** Returns the text of a key file for a new cluster. */
+    public static String newKeys() {
+        return KeyFile.text(KeyRing.of(SealKey.draw(SealKey.ID_MIN, new SecureRandom())));
     }
 
     private void make(KeyRing ring) {
-        Path target = file;
-        if (target == null) {
-            print(KeyFile.text(ring));
+        if (file == null) {
+            KeyFile.text(ring).lines().forEach(out()::println);
             return;
         }
-        SecretFile.create(target, KeyFile.text(ring));
-        report(target, ring);
+        SecretFile.create(file, KeyFile.text(ring));
+        report(file, ring);
     }
 
     private void derive(Path from) {
         KeyRing ring = ofCluster("--client", from).forClients();
-        Path target = file;
-        if (target == null || !Files.exists(target)) {
+        if (file == null || !Files.exists(file)) {
             make(ring);
             return;
         }
-        if (KeyFile.read("--file", target).scope() != KeyScope.CLIENT) {
+        if (KeyFile.read("--file", file).scope() != KeyScope.CLIENT) {
             throw new CommandFailure(ExitStatus.REFUSED,
-                    target + " holds keys of the cluster, which are never overwritten; name another file");
+                    file + " holds keys of the cluster, which are never overwritten; name another file");
         }
-        SecretFile.replace(target, KeyFile.text(ring));
-        report(target, ring);
+        SecretFile.replace(file, KeyFile.text(ring));
+        report(file, ring);
     }
 
-    private void change(Step taken) {
-        Path target = file;
-        if (target == null) {
+    private void change(RotationStep step) {
+        if (file == null) {
             throw new CommandFailure(ExitStatus.USAGE,
                     "--file is missing: --add, --promote and --retire change a file");
         }
-        KeyRing ring = ofCluster("--file", target);
-        RotationStep step = taken.rotation();
-        requireTurn(step, ring, target);
-        KeyRing next = id == null ? step.take(ring) : added(ring.sending(), target);
-        SecretFile.replace(target, KeyFile.text(next));
-        report(target, next);
+        KeyRing ring = ofCluster("--file", file);
+        requireTurn(step, ring, file);
+        KeyRing next = id == null ? step.take(ring) : added(ring.sending(), file);
+        SecretFile.replace(file, KeyFile.text(next));
+        report(file, next);
     }
 
-    private static void requireTurn(RotationStep step, KeyRing ring, Path target) {
+    private static void requireTurn(RotationStep step, KeyRing ring, Path file) {
         RotationStep next = RotationStep.next(ring);
         if (step != next) {
-            throw new CommandFailure(ExitStatus.REFUSED, step.option() + " is out of turn: " + target + " "
+            throw new CommandFailure(ExitStatus.REFUSED, step.option() + " is out of turn: " + file + " "
                     + described(ring) + "; " + standing(next, ring) + "; next is " + next.option());
         }
     }
@@ -152,10 +150,10 @@ public final class KeygenCommand extends Subcommand {
         };
     }
 
-    private KeyRing added(SealKey present, Path target) {
+    private KeyRing added(SealKey present, Path file) {
         int added = number(RotationStep.idAfter(present.id(), 1));
         if (!RotationStep.isLater(added, present.id())) {
-            throw new CommandFailure(ExitStatus.USAGE, "--id is " + added + ", and " + target + " has " + present
+            throw new CommandFailure(ExitStatus.USAGE, "--id is " + added + ", and " + file + " has " + present
                     + "; a newer key needs a higher id, because the ids tell the steps of a rotation apart:"
                     + " --id must be "
                     + RotationStep.laterIds(present.id()));
@@ -174,21 +172,15 @@ public final class KeygenCommand extends Subcommand {
     }
 
     private int number(int otherwise) {
-        Integer given = id;
-        return given == null ? otherwise : Ranges.within("--id", given, SealKey.ID_MIN, SealKey.ID_MAX);
+        return id == null ? otherwise : Ranges.within("--id", id, SealKey.ID_MIN, SealKey.ID_MAX);
     }
 
-    private void report(Path target, KeyRing ring) {
-        print(target + ": " + described(ring) + "\n");
+    private void report(Path file, KeyRing ring) {
+        out().println(file + ": " + described(ring));
     }
 
     private static String described(KeyRing ring) {
         String taken = ring.keys().stream().skip(1).map(SealKey::toString).collect(Collectors.joining(", "));
         return "seals with " + ring.sending() + (taken.isEmpty() ? "" : ", takes " + taken + " too");
-    }
-
-    private void print(String text) {
-        out().print(text);
-        out().flush();
     }
 }

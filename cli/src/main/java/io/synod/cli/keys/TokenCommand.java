@@ -52,17 +52,15 @@ public final class TokenCommand extends Subcommand {
     private @Nullable Path out;
 
     @Override
-    public Integer call() {
-        Path given = out;
-        Path file = given == null ? Path.of(name + ".token") : given;
+    protected void execute() {
+        Path file = out == null ? Path.of(name + ".token") : out;
         String entry = create(name, role, rights, file);
-        printErr("the token of " + name + " is in " + file);
+        err().println("the token of " + name + " is in " + file);
         String warning = HttpToken.parse("NAME", entry).warning();
         if (warning != null) {
-            printErr("warning: " + warning);
+            err().println("warning: " + warning);
         }
-        printOut(entry);
-        return ExitStatus.OK.code();
+        out().println(entry);
     }
 
     /** Returns a new random token. */

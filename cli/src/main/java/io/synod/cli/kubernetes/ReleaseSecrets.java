@@ -1,5 +1,6 @@
 package io.synod.cli.kubernetes;
 
+import io.synod.cli.keys.KeygenCommand;
 import io.synod.cli.keys.TokenCommand;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
@@ -7,9 +8,7 @@ import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.key.HttpToken;
 import io.synod.cluster.key.KeyFile;
 import io.synod.protocol.seal.KeyRing;
-import io.synod.protocol.seal.SealKey;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.Map;
 import java.util.function.Consumer;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,7 +39,7 @@ record ReleaseSecrets(String release) {
                 throw new CommandFailure(ExitStatus.REFUSED, "the secret " + keysName() + " is missing, and a new key"
                         + " would not fit " + clientKeysName() + ": bring the first back, or delete the second too");
             }
-            keys = KeyFile.text(KeyRing.of(SealKey.draw(SealKey.ID_MIN, new SecureRandom())));
+            keys = KeygenCommand.newKeys();
             create(api, keysName(), Map.of(CLUSTER_KEYS, keys), say);
         }
         if (!hasClientKeys) {

@@ -63,7 +63,7 @@ public final class SecretsCommand extends Subcommand {
     private Duration deadline = Duration.ofMinutes(5);
 
     @Override
-    public Integer call() throws IOException {
+    protected void execute() throws IOException {
         if (!release.matches("[a-z0-9]([a-z0-9.-]*[a-z0-9])?")) {
             throw new CommandFailure(ExitStatus.USAGE, "RELEASE is '" + release + "'; must be the name of a Helm"
                     + " release, which has lower-case letters, digits, dots and dashes");
@@ -75,8 +75,6 @@ public final class SecretsCommand extends Subcommand {
             RotationStep step = RotationStep.valueOf(action.name().toUpperCase(Locale.ROOT));
             out().println(secrets.manifests(step.take(awaitTurn(step))));
         }
-        out().flush();
-        return ExitStatus.OK.code();
     }
 
     /** Returns the keys from which a step begins, once the services have them. */

@@ -65,7 +65,6 @@ public final class BenchCommand extends Subcommand {
     @Option(
             names = "--format",
             paramLabel = "text|json",
-            defaultValue = "text",
             description = "How to print the result. Default: ${DEFAULT-VALUE}.")
     private OutputFormat format = OutputFormat.TEXT;
 
@@ -77,7 +76,7 @@ public final class BenchCommand extends Subcommand {
     private @Nullable Path csv;
 
     @Override
-    public Integer call() throws InterruptedException {
+    protected void execute() throws InterruptedException {
         Ranges.positive("--duration", duration);
         int perSecond = LoadGenerator.NO_RATE;
         if (rate != null) {
@@ -88,7 +87,7 @@ public final class BenchCommand extends Subcommand {
         }
         ClusterFile file = cluster.readForDatagrams(err());
         DatagramTarget target = new DatagramTarget(load, file, cluster.calls(file));
-        LoadGenerator generator = target.generator(perSecond, this::printErr);
+        LoadGenerator generator = target.generator(perSecond, err()::println);
         try (SoakLog soak = csv == null ? null : SoakLog.open(csv, cluster.directory(), perSecond);
                 OnSignal _ = OnSignal.end(generator::end)) {
             generator.soak(soak);
@@ -98,7 +97,7 @@ public final class BenchCommand extends Subcommand {
                 case JSON -> out().println(report.toJson());
             }
             out().flush();
-            return status(report).code();
+            exitWith(status(report));
         }
     }
 

@@ -9,6 +9,8 @@ import io.synod.role.Effects;
 import io.synod.role.Links;
 import io.synod.role.Role;
 import io.synod.role.Sender;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * A client under load. A subclass decides in each round which values are submitted, and takes their outcomes. Only the
@@ -18,7 +20,7 @@ abstract class ClientLoad implements Role {
 
     final Client client;
     private final LoadValues values;
-    private final boolean[] opened;
+    private final Set<Integer> opened = new HashSet<>();
     /** How many values each producer has yet to submit. */
     private final int[] due;
     private boolean running = true;
@@ -27,7 +29,6 @@ abstract class ClientLoad implements Role {
     ClientLoad(Client client, LoadValues values) {
         this.client = client;
         this.values = values;
-        this.opened = new boolean[client.producers()];
         this.due = new int[client.producers()];
     }
 
@@ -43,18 +44,12 @@ abstract class ClientLoad implements Role {
 
     /** How many producers have, or had, a session. */
     final int producersOpened() {
-        int count = 0;
-        for (boolean producer : opened) {
-            count += producer ? 1 : 0;
-        }
-        return count;
+        return opened.size();
     }
 
     /** Notes that a producer has opened a session, and returns whether that is its first. */
     final boolean noteOpened(int producer) {
-        boolean first = !opened[producer];
-        opened[producer] = true;
-        return first;
+        return opened.add(producer);
     }
 
     /** Has a producer submit so many more values. */

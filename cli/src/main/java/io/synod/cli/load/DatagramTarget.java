@@ -33,7 +33,7 @@ public final class DatagramTarget implements LoadTarget {
     private static final Duration WATCH = Duration.ofSeconds(1);
 
     /** What the client node knows of the load at one moment. */
-    private record ClientState(int producersOpened, long unfinished, long resent, long repeated, int acceptors) {}
+    private record ClientState(int producersOpened, long unfinished, long resent, long repeated, long acceptors) {}
 
     private final LoadOptions options;
     private final ClientSettings settings;
@@ -121,17 +121,16 @@ public final class DatagramTarget implements LoadTarget {
         }
     }
 
-    private void open(LoadGenerator load, ClientProcess process, ClientLoad role) throws InterruptedException {
-        Supplier<ClientState> asking = () -> ask(process, role);
-        state = asking;
-        awaitOpen(load, asking);
-    }
-
     private static void finish(LoadGenerator load, ClientProcess process, ClientLoad role)
             throws InterruptedException {
         if (!load.hasFailed()) {
             process.loop().execute((_, _) -> role.drain());
-            ClientState last = awaitDrained(() -> ask(process, role));
+            long deadline = System.nanoTime() + DRAIN_NANOS_MAX;
+            ClientState last = ask(process, role);
+            while (last.unfinished > 0 && System.nanoTime() - deadline < 0) {
+                Thread.sleep(POLL);
+                last = ask(process, role);
+            }
             load.statistics().finished(last.repeated, last.unfinished);
         }
     }
@@ -142,7 +141,9 @@ public final class DatagramTarget implements LoadTarget {
         return asking == null ? 0 : asking.get().resent;
     }
 
-    private void awaitOpen(LoadGenerator load, Supplier<ClientState> asking) throws InterruptedException {
+    private void open(LoadGenerator load, ClientProcess process, ClientLoad role) throws InterruptedException {
+        Supplier<ClientState> asking = () -> ask(process, role);
+        state = asking;
         long deadline = System.nanoTime() + OPEN_NANOS_MAX;
         ClientState now = asking.get();
         while (now.producersOpened < options.clients && !load.awaitOver(POLL)) {
@@ -157,25 +158,12 @@ public final class DatagramTarget implements LoadTarget {
         }
     }
 
-    private static ClientState awaitDrained(Supplier<ClientState> asking) throws InterruptedException {
-        long deadline = System.nanoTime() + DRAIN_NANOS_MAX;
-        ClientState now = asking.get();
-        while (now.unfinished > 0 && System.nanoTime() - deadline < 0) {
-            Thread.sleep(POLL);
-            now = asking.get();
-        }
-        return now;
-    }
-
     private static ClientState ask(ClientProcess process, ClientLoad role) {
         process.requireAlive();
         try {
             return process.loop().call((nowNanos, _) -> {
                 var view = role.client.view(nowNanos);
-                int acceptors = 0;
-                for (var acceptor : view.learner().acceptors()) {
-                    acceptors += acceptor.registered() ? 1 : 0;
-                }
+                long acceptors = view.learner().acceptors().stream().filter(acceptor -> acceptor.registered()).count();
                 return new ClientState(role.producersOpened(), role.unfinished(), view.counts().resent(),
                         view.counts().repeated(), acceptors);
             }, CALL_NANOS_MAX);

@@ -10,7 +10,6 @@ import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,37 +54,34 @@ public final class KclientCommand extends Subcommand {
     private @Nullable Path stats;
 
     @Override
-    public Integer call() throws InterruptedException, IOException {
-        requireWritable();
+    protected void execute() throws InterruptedException, IOException {
+        if (stats != null) {
+            requireWritable(stats);
+        }
         StringBuilder lines = new StringBuilder();
         ClusterFile file = cluster.readForDatagrams(err());
         load.subscribe = subscribe == null ? null : LearnerAddress.of(subscribe, file);
         DatagramTarget target = new DatagramTarget(load, file, cluster.calls(file));
         LoadGenerator generator = target.generator(LoadGenerator.NO_RATE, line -> {
-            printOut(line);
+            out().println(line);
             lines.append(line).append('\n');
         });
         try (OnSignal _ = OnSignal.end(generator::end)) {
             LoadReport report = generator.run(target, Duration.ZERO, duration);
             out().print(report.toTable());
             out().flush();
-            Path path = stats;
-            if (path != null) {
+            if (stats != null) {
                 lines.append(report.toTable());
-                Files.writeString(path, lines, StandardCharsets.UTF_8);
+                Files.writeString(stats, lines);
             }
-            return BenchCommand.status(report).code();
+            exitWith(BenchCommand.status(report));
         }
     }
 
     /** Finds out now, and not after the load has run, that what it measures can be written. */
-    private void requireWritable() {
-        Path path = stats;
-        if (path == null) {
-            return;
-        }
+    private static void requireWritable(Path stats) {
         try {
-            Files.writeString(path, "", StandardCharsets.UTF_8);
+            Files.writeString(stats, "");
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.USAGE, "--stats cannot be written: " + CommandFailure.text(e), e);
         }

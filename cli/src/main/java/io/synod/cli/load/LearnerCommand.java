@@ -4,7 +4,6 @@ import io.synod.cli.remote.ClusterOption;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.Durations;
-import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
@@ -14,7 +13,6 @@ import io.synod.protocol.SessionId;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +56,6 @@ public final class LearnerCommand extends Subcommand {
     @Option(
             names = "--from",
             paramLabel = "N|earliest|latest",
-            defaultValue = "latest",
             description = "Where to begin: an instance, earliest (the oldest retained value) or latest (the present), "
                     + "as for 'tail'. Default: ${DEFAULT-VALUE}.")
     private String from = "latest";
@@ -74,10 +71,10 @@ public final class LearnerCommand extends Subcommand {
     private @Nullable Path stats;
 
     private final CountDownLatch end = new CountDownLatch(1);
-    private final Received received = new Received(end);
+    private final Received received = new Received();
 
     @Override
-    public Integer call() throws InterruptedException, IOException {
+    protected void execute() throws InterruptedException, IOException {
         if (isGiven("-l")) {
             Ranges.atLeast("--trim-every", trimEvery, 1);
         }
@@ -89,23 +86,20 @@ public final class LearnerCommand extends Subcommand {
                 ReaderThread _ = new ReaderThread(address, calls, from, null, received);
                 TrimEvery trims = new TrimEvery(trimEvery, address, calls, err())) {
             print(trims, lines);
-            CommandFailure failure = received.failure;
-            if (failure != null) {
-                throw failure;
+            if (received.failure != null) {
+                throw received.failure;
             }
         } finally {
-            Path path = stats;
-            if (path != null) {
-                Files.writeString(path, lines, StandardCharsets.UTF_8);
+            if (stats != null) {
+                Files.writeString(stats, lines);
             }
         }
-        return ExitStatus.OK.code();
     }
 
     private PeerAddress address(ClusterFile file) {
-        String named = learner;
-        if (named != null) {
-            return LearnerAddress.of(named, named.contains(":") ? file : Roster.find(file, cluster.calls(file)).file());
+        if (learner != null) {
+            return LearnerAddress.of(learner,
+                    learner.contains(":") ? file : Roster.find(file, cluster.calls(file)).file());
         }
         Roster roster = cluster.roster(file);
         return roster.learners().stream()
@@ -115,23 +109,22 @@ public final class LearnerCommand extends Subcommand {
 
     private void print(TrimEvery trims, StringBuilder lines) throws InterruptedException {
         long start = System.nanoTime();
-        Duration limit = duration;
-        long stop = limit == null ? Long.MAX_VALUE : limit.toNanos();
-        Totals before = received.totals();
+        long stop = duration == null ? Long.MAX_VALUE : duration.toNanos();
+        Totals before = received.totals;
         long lineNanos = start;
         for (long second = 1; end.getCount() > 0 && System.nanoTime() - start < stop; second++) {
             long next = Math.min(stop, TimeUnit.SECONDS.toNanos(second));
             end.await(Math.max(0, start + next - System.nanoTime()), TimeUnit.NANOSECONDS);
-            Totals now = received.totals();
+            Totals now = received.totals;
             long nowNanos = System.nanoTime();
             String line = now.since(before, (nowNanos - lineNanos) / 1e9).line(second);
             lines.append(line).append('\n');
-            printOut(line);
+            out().println(line);
             trims.delivered(now.instance);
             before = now;
             lineNanos = nowNanos;
         }
-        String table = received.totals().since(Totals.NONE, (System.nanoTime() - start) / 1e9).table();
+        String table = received.totals.since(Totals.NONE, (System.nanoTime() - start) / 1e9).table();
         lines.append(table);
         out().print(table);
         out().flush();
@@ -171,18 +164,12 @@ public final class LearnerCommand extends Subcommand {
     }
 
     /** Counts what comes; written by the reader's thread, read by another. */
-    private static final class Received implements ReaderThread.Sink {
-
-        private final CountDownLatch end;
+    private final class Received implements ReaderThread.Sink {
         private long values;
         private long bytes;
         private long instance;
         private volatile Totals totals = Totals.NONE;
         private volatile @Nullable CommandFailure failure;
-
-        Received(CountDownLatch end) {
-            this.end = end;
-        }
 
         @Override
         public void onValue(SessionId session, long valueInstance, ByteBuffer value) {
@@ -200,10 +187,6 @@ public final class LearnerCommand extends Subcommand {
         public void onEnd(CommandFailure why) {
             failure = why;
             end.countDown();
-        }
-
-        Totals totals() {
-            return totals;
         }
     }
 }

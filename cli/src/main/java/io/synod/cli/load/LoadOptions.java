@@ -19,28 +19,24 @@ final class LoadOptions {
     @Option(
             names = {"-o", "--outstanding"},
             paramLabel = "OUTSTANDING",
-            defaultValue = "1",
             description = "How many values each client keeps in flight. Default: ${DEFAULT-VALUE}.")
     int outstanding = 1;
 
     @Option(
             names = {"-v", "--value-size"},
             paramLabel = "VALUE_SIZE",
-            defaultValue = "64",
             description = "The size of each value in bytes. Default: ${DEFAULT-VALUE}.")
     int valueBytes = 64;
 
     @Option(
             names = {"-p", "--proposer"},
             paramLabel = "PROPOSER",
-            defaultValue = "0",
             description = "The id of the proposer to try first. Default: ${DEFAULT-VALUE}.")
     int proposer;
 
     @Option(
             names = {"-n", "--clients"},
             paramLabel = "N",
-            defaultValue = "1",
             description = "How many clients to run, each with its own session. Default: ${DEFAULT-VALUE}.")
     int clients = 1;
 

@@ -59,7 +59,6 @@ final class TrimEvery implements AutoCloseable {
             outcome = String.valueOf(rest.unreachable(e).getMessage());
         }
         err.println("trim up to instance " + instance + ": " + outcome);
-        err.flush();
     }
 
     @Override

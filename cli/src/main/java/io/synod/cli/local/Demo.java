@@ -78,7 +78,6 @@ final class Demo {
     private void heading(String text) {
         out.println();
         out.println("--- " + text);
-        out.flush();
     }
 
     private void submitWhileTheLeaderIsKilled() throws IOException {
@@ -98,7 +97,6 @@ final class Demo {
                     return;
                 }
                 out.println(place);
-                out.flush();
             }
         }
         requireExit("submit", submit);
@@ -118,7 +116,6 @@ final class Demo {
         }
         handle.destroyForcibly();
         out.println("  ... kill -9 " + handle.pid() + " (" + service + ", the leader)");
-        out.flush();
     }
 
     /** Waits for a leader other than the given one; returns null if none appears in time. */

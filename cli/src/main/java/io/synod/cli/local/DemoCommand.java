@@ -38,12 +38,12 @@ public final class DemoCommand extends Subcommand {
     private long timeoutSeconds;
 
     @Override
-    public Integer call() throws IOException {
+    protected void execute() throws IOException {
         Progress progress = newProgress();
         Installation installation = Installation.current();
         DataDirectory data = DataDirectory.of(Files.createTempDirectory("synod-demo-"));
         try (OnSignal _ = OnSignal.undo(() -> undo(data))) {
-            return show(installation, data, progress, out()).code();
+            exitWith(show(installation, data, progress, out()));
         } catch (CommandFailure failure) {
             throw new CommandFailure(failure.status(), failure.getMessage() + "; logs are kept in " + data.path(),
                     failure);
@@ -59,7 +59,6 @@ public final class DemoCommand extends Subcommand {
         LocalCluster cluster = new LocalCluster(installation, data, plan, archive);
         out.println("A cluster of 3 acceptors, 2 proposers, 2 learners and a client-service, each a process; files in "
                 + data.path());
-        out.flush();
         List<String> faults;
         try {
             new StartUp(data, plan, cluster, progress, timeoutSeconds).startAll();
@@ -85,7 +84,6 @@ public final class DemoCommand extends Subcommand {
             faults.forEach(fault -> out.println("WRONG: " + fault));
             out.println("All processes are stopped; their logs are kept in " + data.path());
         }
-        out.flush();
         return faults.isEmpty() ? ExitStatus.OK : ExitStatus.FAILED;
     }
 }

@@ -38,17 +38,15 @@ public final class LogsCommand extends Subcommand {
     private boolean follow;
 
     @Override
-    public Integer call() throws IOException {
+    protected void execute() throws IOException {
         Path log = data.directory().logFile(new ServiceName(type, id));
         if (!Files.exists(log)) {
             throw new CommandFailure(ExitStatus.USAGE, type + " " + id + " has no log here (" + log + ")");
         }
         Ranges.atLeast("-n", lines, 0);
         LogTail.lines(log, lines).forEach(out()::println);
-        out().flush();
         if (follow) {
             LogTail.follow(log, out());
         }
-        return ExitStatus.OK.code();
     }
 }

@@ -47,7 +47,7 @@ public final class RestartCommand extends Subcommand {
     private long timeoutSeconds;
 
     @Override
-    public Integer call() {
+    protected void execute() {
         DataDirectory directory = data.directory();
         ClusterPlan plan = directory.requirePlan();
         TreeSet<ServiceName> services = new TreeSet<>(plan.services());
@@ -81,8 +81,7 @@ public final class RestartCommand extends Subcommand {
                 awaitProviderKeys(directory, plan, step);
             }
         }
-        printOut("restarted " + String.join(" ", services.stream().map(ServiceName::toString).toList()));
-        return ExitStatus.OK.code();
+        out().println("restarted " + String.join(" ", services.stream().map(ServiceName::toString).toList()));
     }
 
     /** A service keeps the provider's keys only in memory, so further restarts would lock all JWTs out. */

@@ -25,16 +25,14 @@ final class ServiceSelection {
     /** Says that no selected process runs. If the cluster has no such id, the text lists the ids that it has. */
     String nothing(DataDirectory directory) {
         ClusterPlan plan = directory.plan();
-        NodeType role = type;
-        Integer number = id;
         String where = " (" + directory.path() + ")";
-        if (plan == null || role == null || number == null || role == NodeType.CLIENT) {
+        if (plan == null || type == null || id == null || type == NodeType.CLIENT) {
             return "none of " + describe() + " runs here" + where;
         }
-        int count = plan.count(role);
-        return number >= 0 && number < count ? role + " " + number + " does not run here" + where
-                : "there is no " + role + " " + number + " here" + where + "; the cluster has "
-                        + (count == 0 ? "no " + role + "s" : count == 1 ? role + " 0" : role + "s 0 to " + (count - 1));
+        int count = plan.count(type);
+        return id >= 0 && id < count ? type + " " + id + " does not run here" + where
+                : "there is no " + type + " " + id + " here" + where + "; the cluster has "
+                        + (count == 0 ? "no " + type + "s" : count == 1 ? type + " 0" : type + "s 0 to " + (count - 1));
     }
 
     private String describe() {

@@ -17,6 +17,7 @@ import io.synod.cli.startup.StartUp;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
+import io.synod.protocol.RoleType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,22 +61,23 @@ public final class StartCommand extends Subcommand {
     private long timeoutSeconds;
 
     @Override
-    public Integer call() {
+    protected void execute() {
         DataDirectory directory = data.directory();
-        requireWithin(count, 1, mostOf(type), "");
+        requireAtMost(type.hosts(RoleType.ACCEPTOR) ? Quorums.ACCEPTORS_MAX : NodeType.IDS_MAX, "");
         ClusterPlan existing = directory.plan();
         ClusterPlan plan = existing == null ? options.newPlan(type, count) : existing;
         if (existing != null) {
             options.requireSameAs(existing, directory);
             if (isMore(existing) && !directory.living().isEmpty()) {
-                return addMembers(directory, existing);
+                addMembers(directory, existing);
+                return;
             }
             requireConfigured(directory, existing);
         }
         List<ServiceName> missing = IntStream.range(0, count).mapToObj(id -> new ServiceName(type, id))
                 .filter(service -> !plan.free().contains(service) && directory.living(service) == null).toList();
         List<String> faults = missing.isEmpty() ? List.of() : start(directory, plan, missing, existing == null);
-        printOut(missing.isEmpty()
+        out().println(missing.isEmpty()
                 ? "nothing to start: " + (type == NodeType.CLIENT && !plan.hasClientService()
                         ? "the replica takes values itself, also at the port of client 0"
                         : count + " of " + type + " run")
@@ -83,7 +85,6 @@ public final class StartCommand extends Subcommand {
         if (!faults.isEmpty()) {
             throw new CommandFailure(ExitStatus.FAILED, String.join("\nsynod: ", faults));
         }
-        return ExitStatus.OK.code();
     }
 
     private boolean isMore(ClusterPlan plan) {
@@ -91,7 +92,7 @@ public final class StartCommand extends Subcommand {
     }
 
     /** A cluster that runs takes in new members one by one. */
-    private int addMembers(DataDirectory directory, ClusterPlan plan) {
+    private void addMembers(DataDirectory directory, ClusterPlan plan) {
         Progress progress = newProgress();
         LocalMembers members = new LocalMembers(directory, null, progress, Duration.ofSeconds(timeoutSeconds), false);
         List<ServiceName> added = new ArrayList<>();
@@ -101,30 +102,20 @@ public final class StartCommand extends Subcommand {
             progress.clear();
             added.add(service);
         }
-        printOut("added " + added.stream().map(ServiceName::toString).collect(Collectors.joining(" ")));
-        return ExitStatus.OK.code();
-    }
-
-    /** Returns the most processes of a type that any cluster may have. */
-    private static int mostOf(NodeType type) {
-        return switch (type) {
-            case ACCEPTOR, REPLICA -> Quorums.ACCEPTORS_MAX;
-            case PROPOSER, LEARNER, CLIENT -> NodeType.IDS_MAX;
-        };
+        out().println("added " + added.stream().map(ServiceName::toString).collect(Collectors.joining(" ")));
     }
 
     private void requireConfigured(DataDirectory directory, ClusterPlan plan) {
         if (type != NodeType.CLIENT) {
-            int max = plan.count(type);
-            requireWithin(count, 1, max, max == 0
+            requireAtMost(plan.count(type), plan.count(type) == 0
                     ? " (the cluster under " + directory.path() + " has no " + type + "s)"
                     : " (what " + directory.planFile() + " lists)");
         }
     }
 
-    private static void requireWithin(int count, int min, int max, String why) {
-        if (count < min || count > max) {
-            throw new CommandFailure(ExitStatus.USAGE, "N is " + count + "; " + Ranges.between(min, max) + why);
+    private void requireAtMost(int max, String why) {
+        if (count < 1 || count > max) {
+            throw new CommandFailure(ExitStatus.USAGE, "N is " + count + "; " + Ranges.between(1, max) + why);
         }
     }
 

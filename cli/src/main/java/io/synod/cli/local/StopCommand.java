@@ -4,7 +4,6 @@ import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.DataOption;
 import io.synod.cli.cluster.LocalCluster;
 import io.synod.cli.cluster.ServiceName;
-import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Subcommand;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -24,7 +23,7 @@ public final class StopCommand extends Subcommand {
     private final ServiceSelection selection = new ServiceSelection();
 
     @Override
-    public Integer call() {
+    protected void execute() {
         DataDirectory directory = data.directory();
         List<ServiceName> services = directory.started().stream().filter(selection::has).toList();
         List<ServiceName> living = services.stream().filter(service -> directory.living(service) != null).toList();
@@ -35,7 +34,5 @@ public final class StopCommand extends Subcommand {
         for (ServiceName service : living) {
             out().println(service + (killed.contains(service) ? " was killed: it did not end by itself" : " stopped"));
         }
-        out().flush();
-        return ExitStatus.OK.code();
     }
 }

@@ -66,7 +66,7 @@ public final class UpCommand extends Subcommand {
     private long timeoutSeconds;
 
     @Override
-    public Integer call() {
+    protected void execute() {
         Progress progress = newProgress();
         DataDirectory directory = data.directory();
         ClusterPlan running = directory.living().isEmpty() ? null : directory.plan();
@@ -89,7 +89,6 @@ public final class UpCommand extends Subcommand {
                         + " them ends."
                 : "The acceptors' stores are in " + directory.stores()
                         + "; ./synod up continues with them after a stop."));
-        return ExitStatus.OK.code();
     }
 
     /** These lines go to the standard error, because scripts read the standard output as a table. */

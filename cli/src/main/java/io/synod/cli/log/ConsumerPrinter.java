@@ -4,7 +4,6 @@ import io.synod.answer.ConsumerFailure;
 import io.synod.answer.ConsumerOwnership;
 import io.synod.answer.ConsumerStatus;
 import io.synod.cli.shared.TextTable;
-import io.synod.protocol.Bytes;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -78,6 +77,6 @@ final class ConsumerPrinter {
     }
 
     private static String shown(@Nullable Object text) {
-        return text == null ? "-" : ControlCharacters.escape(Bytes.ofUtf8(text.toString())).utf8();
+        return text == null ? "-" : ControlCharacters.escape(text.toString());
     }
 }

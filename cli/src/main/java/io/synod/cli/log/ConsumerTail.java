@@ -13,7 +13,6 @@ import io.synod.internal.read.ConsumerReply;
 import io.synod.internal.read.OpenClaims;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.ConsumerView;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.submission.outcome.AppendOutcome;
@@ -34,8 +33,6 @@ final class ConsumerTail {
 
     /** Ends the run. After a {@link CommandFailure} the printer would wait again at each other learner. */
     private static final class Lapsed extends RuntimeException {
-
-        private static final long serialVersionUID = 1L;
 
         Lapsed(String message) {
             super(message);
@@ -156,8 +153,7 @@ final class ConsumerTail {
     }
 
     private void tell(String news) {
-        err.println("synod: " + ControlCharacters.escape(Bytes.ofUtf8(news)).utf8());
-        err.flush();
+        err.println("synod: " + ControlCharacters.escape(news));
     }
 
     /** The loop during one claim. A batch is all that one read brings. */

@@ -61,7 +61,7 @@ public final class ConsumersCommand extends Subcommand {
     private OutputFormat format = OutputFormat.TEXT;
 
     @Override
-    public Integer call() throws InterruptedException {
+    protected void execute() throws InterruptedException {
         requireArguments();
         String consumer = Objects.requireNonNullElse(name, "");
         boolean mayMove = action == Action.SET || action == Action.DELETE;
@@ -77,8 +77,6 @@ public final class ConsumersCommand extends Subcommand {
                 case RETRY -> out.println(admin.retry(consumer, value));
             }
         }
-        out.flush();
-        return ExitStatus.OK.code();
     }
 
     private void requireArguments() {

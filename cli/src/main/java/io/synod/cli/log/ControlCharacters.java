@@ -26,6 +26,10 @@ public final class ControlCharacters {
 
     private ControlCharacters() {}
 
+    public static String escape(String text) {
+        return escape(Bytes.ofUtf8(text)).utf8();
+    }
+
     /** Returns the value itself where it has none. */
     public static Bytes escape(Bytes value) {
         ByteArrayOutputStream text = null;

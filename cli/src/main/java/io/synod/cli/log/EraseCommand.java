@@ -14,7 +14,6 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.ErasureClient;
 import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamLimits;
@@ -74,13 +73,12 @@ public final class EraseCommand extends Subcommand {
     private OutputFormat format = OutputFormat.TEXT;
 
     @Override
-    public Integer call() throws InterruptedException {
+    protected void execute() throws InterruptedException {
         Bound bound = bound();
         requireArguments(bound);
         try (ClusterAccess access = cluster.open()) {
             erase(bound, new ErasureClient(access.learners()), new ErasureReach(access));
         }
-        return ExitStatus.OK.code();
     }
 
     private void erase(Bound bound, ErasureClient calls, ErasureReach reach) throws InterruptedException {
@@ -90,15 +88,15 @@ public final class EraseCommand extends Subcommand {
             begun = stream == null ? calls.ask(LogId.UNKNOWN, LearnerCalls.LATEST_ERASURE)
                     : calls.erase(stream, bound.log, bound.position);
         } catch (Failure e) {
-            throw new CommandFailure(statusOf(e), shown(String.valueOf(e.getMessage())), e);
+            throw new CommandFailure(statusOf(e), ControlCharacters.escape(String.valueOf(e.getMessage())), e);
         }
         if (Boolean.FALSE.equals(begun.found())) {
             tell("warning: no value of '" + stream + "' was found, so check the name; 'synod streams' lists the names");
         }
         if (stream != null && !ErasureReach.otherStreams(preview).isEmpty()) {
-            tell(shown(ErasureReach.otherStreams(preview)));
+            tell(ControlCharacters.escape(ErasureReach.otherStreams(preview)));
         }
-        reach.remains().forEach(line -> tell("warning: " + shown(line)));
+        reach.remains().forEach(line -> tell("warning: " + ControlCharacters.escape(line)));
         ErasureState last = waits && !begun.isComplete() ? await(calls, begun) : begun;
         print(last, begun.found());
         if (waits && !last.isComplete()) {
@@ -114,7 +112,8 @@ public final class EraseCommand extends Subcommand {
         Matcher parts = POSITION.matcher(upTo);
         if (!parts.matches()) {
             throw new CommandFailure(ExitStatus.USAGE,
-                    "--up-to is '" + shown(upTo) + "'; must be an instance and an index, such as 42:7");
+                    "--up-to is '" + ControlCharacters.escape(upTo)
+                            + "'; must be an instance and an index, such as 42:7");
         }
         return new Bound(parts.group(1) == null ? LogId.UNKNOWN : LogId.parse(parts.group(1)),
                 new LogPosition(Long.parseLong(parts.group(2)), Integer.parseInt(parts.group(3))));
@@ -146,7 +145,7 @@ public final class EraseCommand extends Subcommand {
     private String otherStreams(String name, Bound bound) throws InterruptedException {
         try (ClusterAccess access = cluster.open()) {
             String others = ErasureReach.otherStreams(new ErasureReach(access).preview(name, bound.position));
-            return others.isEmpty() ? "" : "; " + shown(others);
+            return others.isEmpty() ? "" : "; " + ControlCharacters.escape(others);
         } catch (CommandFailure | ConfigurationException _) {
             return "";
         }
@@ -165,7 +164,7 @@ public final class EraseCommand extends Subcommand {
             // The erasure is in the log, so the status must not say that nothing was done.
             throw new CommandFailure(e instanceof Failure.LogGone ? ExitStatus.GONE : ExitStatus.UNKNOWN,
                     "it is not known whether the erasure at instance " + begun.instance() + " is complete: "
-                            + shown(String.valueOf(e.getMessage())),
+                            + ControlCharacters.escape(String.valueOf(e.getMessage())),
                     e);
         }
     }
@@ -188,14 +187,9 @@ public final class EraseCommand extends Subcommand {
             state.missing().forEach(json.putArray("missing")::add);
             out().println(stream == null ? json : json.put("found", found));
         }
-        out().flush();
     }
 
     private void tell(String news) {
-        printErr("synod: " + news);
-    }
-
-    static String shown(String text) {
-        return ControlCharacters.escape(Bytes.ofUtf8(text)).utf8();
+        err().println("synod: " + news);
     }
 }

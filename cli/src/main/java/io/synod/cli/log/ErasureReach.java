@@ -21,17 +21,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Says, for {@code synod erase}, which other streams an erasure reaches and which copies it does not reach. */
-final class ErasureReach {
+record ErasureReach(ClusterAccess access) {
 
     private static final Duration PREVIEW_MAX = Duration.ofSeconds(6);
     private static final Duration REMAINS_MAX = Duration.ofSeconds(3);
     private static final int STREAMS_NAMED_MAX = 20;
-
-    private final ClusterAccess access;
-
-    ErasureReach(ClusterAccess access) {
-        this.access = access;
-    }
 
     /** Asks what an erasure would remove; null if no learner says. */
     @Nullable
@@ -39,7 +33,7 @@ final class ErasureReach {
         String path = "/api/erasures/preview?stream=" + URLEncoder.encode(stream, StandardCharsets.UTF_8)
                 + (upTo == null ? "" : "&upTo=" + upTo);
         for (JsonCalls learner : access.answeringLearners()) {
-            ErasurePreview preview = ask(learner, path, PREVIEW_MAX, ErasurePreview.class);
+            ErasurePreview preview = learner.tryGet(path, PREVIEW_MAX).ifOk(ErasurePreview.class);
             if (preview != null) {
                 return preview;
             }
@@ -84,7 +78,7 @@ final class ErasureReach {
     private static List<String> remainsAt(List<Asked> members, @Nullable Path local) {
         List<CompletableFuture<@Nullable ErasureRemains>> answers = members.stream()
                 .map(member -> CompletableFuture.<@Nullable ErasureRemains>supplyAsync(
-                        () -> ask(member.calls, "/api/erasures/remains", REMAINS_MAX, ErasureRemains.class),
+                        () -> member.calls.tryGet("/api/erasures/remains", REMAINS_MAX).ifOk(ErasureRemains.class),
                         Thread::startVirtualThread))
                 .toList();
         List<String> lines = new ArrayList<>();
@@ -119,14 +113,5 @@ final class ErasureReach {
 
     private static String setAside(String folder) {
         return "the folder " + folder + " was set aside, and may still have erased values until you delete it";
-    }
-
-    private static <T extends Record> @Nullable T ask(JsonCalls member, String path, Duration wait, Class<T> type) {
-        try {
-            JsonCalls.Answer answer = member.get(path, wait);
-            return answer.isOk() ? answer.as(type) : null;
-        } catch (IOException _) {
-            return null;
-        }
     }
 }

@@ -44,12 +44,11 @@ public final class ErasuresCommand extends Subcommand {
     private OutputFormat format = OutputFormat.TEXT;
 
     @Override
-    public Integer call() throws InterruptedException {
+    protected void execute() throws InterruptedException {
         Ranges.atLeast("--after", after, 0);
         try (ClusterAccess access = cluster.open()) {
             print(access.learner(learner));
         }
-        return ExitStatus.OK.code();
     }
 
     private void print(JsonCalls rest) {
@@ -60,7 +59,6 @@ public final class ErasuresCommand extends Subcommand {
             for (ErasureList.Item erasure : page.erasures()) {
                 out().println(lineOf(erasure, page.logId()));
             }
-            out().flush();
             page.gaps().forEach(gap -> warn("the list may lack erasures of the instances " + gap.firstInstance()
                     + " to " + gap.lastInstance() + ", which " + rest.name() + " has not found in its log or at"
                     + " another learner"));
@@ -90,7 +88,7 @@ public final class ErasuresCommand extends Subcommand {
     private String lineOf(ErasureList.Item erasure, String log) {
         if (format == OutputFormat.TEXT) {
             return erasure.instance() + "\t" + Objects.toString(erasure.time(), "-") + "\t"
-                    + EraseCommand.shown(erasure.stream()) + "\t" + erasure.before();
+                    + ControlCharacters.escape(erasure.stream()) + "\t" + erasure.before();
         }
         return JsonNodeFactory.instance.objectNode().put("instance", erasure.instance())
                 .put("time", erasure.time()).put("stream", erasure.stream())
@@ -98,6 +96,6 @@ public final class ErasuresCommand extends Subcommand {
     }
 
     private void warn(String text) {
-        printErr("synod: warning: " + text);
+        err().println("synod: warning: " + text);
     }
 }

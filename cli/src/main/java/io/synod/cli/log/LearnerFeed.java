@@ -12,7 +12,6 @@ import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
 import io.synod.udp.address.PeerAddress;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -132,12 +131,8 @@ final class LearnerFeed implements AutoCloseable {
     }
 
     private static boolean delivers(JsonCalls other) {
-        try {
-            JsonCalls.Answer answer = other.get("/api/values?from=latest", ANSWER_MAX);
-            return answer.isOk() && answer.as(ValuePage.class).paused() == null;
-        } catch (IOException _) {
-            return false;
-        }
+        ValuePage page = other.tryGet("/api/values?from=latest", ANSWER_MAX).ifOk(ValuePage.class);
+        return page != null && page.paused() == null;
     }
 
     private boolean findsSuccessor(Predicate<JsonCalls> fits) {

@@ -270,7 +270,6 @@ final class LogPrinter implements LogFeed.Consumer {
                     if (value.isErased) {
                         // An empty line would be taken for an empty value.
                         err.println("synod: the value at " + instance + ":" + index + " was erased, and is left out");
-                        err.flush();
                     } else {
                         lines.writeLine(value.bytes);
                     }
@@ -362,7 +361,6 @@ final class LogPrinter implements LogFeed.Consumer {
         if (!news.equals(told)) {
             told = news;
             err.println("synod: " + source.learner().name() + " " + news);
-            err.flush();
         }
     }
 }

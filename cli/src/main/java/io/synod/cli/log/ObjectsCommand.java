@@ -14,7 +14,6 @@ import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
 import io.synod.internal.read.learner.Learners;
 import io.synod.internal.replicate.admin.ObjectAdmin;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
@@ -83,7 +82,7 @@ public final class ObjectsCommand extends Subcommand {
     private boolean confirmed;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected void execute() throws IOException, InterruptedException {
         requireArguments();
         try (ClusterAccess access = action == Action.LIST ? cluster.open() : cluster.openToWrite()) {
             if (action == Action.LIST) {
@@ -92,7 +91,6 @@ public final class ObjectsCommand extends Subcommand {
                 change(access, out());
             }
         }
-        return ExitStatus.OK.code();
     }
 
     private void change(ClusterAccess access, PrintWriter out) throws IOException, InterruptedException {
@@ -105,20 +103,15 @@ public final class ObjectsCommand extends Subcommand {
                             + ObjectAdmin.confirm(names(list(access, Long.MAX_VALUE)), appender, learners)
                             + " on, an object without a snapshot"
                             + " counts as new, unless the log has changed it since protocol level 4"
-                    : act(new ObjectAdmin(object, appender, learners), "'" + shown(object) + "'"));
-            out.flush();
+                    : act(new ObjectAdmin(object, appender, learners), "'" + ControlCharacters.escape(object) + "'"));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(ExitStatus.USAGE, String.valueOf(e.getMessage()), e);
         } catch (Failure e) {
             throw new CommandFailure(
                     e instanceof Failure.Refused || e instanceof Failure.Denied ? ExitStatus.REFUSED
                             : e instanceof Failure.OutcomeUnknown ? ExitStatus.UNKNOWN : ExitStatus.FAILED,
-                    shown(String.valueOf(e.getMessage())), e);
+                    ControlCharacters.escape(String.valueOf(e.getMessage())), e);
         }
-    }
-
-    private static String shown(String name) {
-        return ControlCharacters.escape(Bytes.ofUtf8(name)).utf8();
     }
 
     private void requireArguments() {
@@ -206,11 +199,11 @@ public final class ObjectsCommand extends Subcommand {
         List<Listed> present = objects.stream().filter(object -> object.bytes > ObjectLayout.HEADER_BYTES).toList();
         if (present.isEmpty()) {
             out.println("no replicated object has a snapshot");
-            out.flush();
             return;
         }
         TextTable table = new TextTable("OBJECT", "INSTANCE", "BYTES", "STORED");
-        present.forEach(object -> table.row(shown(object.name), object.instance, object.bytes, object.time));
+        present.forEach(
+                object -> table.row(ControlCharacters.escape(object.name), object.instance, object.bytes, object.time));
         table.print(out);
     }
 }

@@ -65,7 +65,7 @@ public final class RejoinCommand extends Subcommand {
     private String told = "";
 
     @Override
-    public Integer call() throws InterruptedException {
+    protected void execute() throws InterruptedException {
         ClusterFile given = cluster.read();
         Roster roster = cluster.roster(given);
         ClusterFile file = roster.file();
@@ -79,8 +79,7 @@ public final class RejoinCommand extends Subcommand {
             await(endNanos);
             standing = look(rest, file);
         }
-        printOut(role + " " + id + " votes again, as " + standing.storageId());
-        return ExitStatus.OK.code();
+        out().println(role + " " + id + " votes again, as " + standing.storageId());
     }
 
     /** Tells it to rejoin; returns false if it does not know yet what it has lost. */
@@ -137,7 +136,7 @@ public final class RejoinCommand extends Subcommand {
     private void say(String progress) {
         if (!progress.equals(told)) {
             told = progress;
-            printErr(role + " " + id + ": " + progress);
+            err().println(role + " " + id + ": " + progress);
         }
     }
 

@@ -56,7 +56,7 @@ public final class RetentionCommand extends Subcommand {
     private OutputFormat format = OutputFormat.TEXT;
 
     @Override
-    public Integer call() {
+    protected void execute() {
         if ((text == null) == (action == Action.SET) || confirmed && action != Action.SET) {
             throw new CommandFailure(ExitStatus.USAGE, action == Action.SET
                     ? "retention set takes LIMITS, such as unlimited or age=30d,bytes=20GB"
@@ -73,7 +73,6 @@ public final class RetentionCommand extends Subcommand {
         } else {
             print(status, learners);
         }
-        return ExitStatus.OK.code();
     }
 
     /** Returns false if no limit would be lowered. */
@@ -81,7 +80,6 @@ public final class RetentionCommand extends Subcommand {
     private boolean isLoweringConfirmed(List<Told> learners) {
         List<String> losses = RetentionClient.losses(learners);
         losses.forEach(line -> err().println("synod: " + line));
-        err().flush();
         if (confirmed || losses.isEmpty()) {
             return confirmed;
         }
@@ -112,7 +110,6 @@ public final class RetentionCommand extends Subcommand {
                 table.print(out());
             }
         }
-        out().flush();
     }
 
     private static void explain(RetentionStatus status, PrintWriter out) {

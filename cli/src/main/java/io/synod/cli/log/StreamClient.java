@@ -3,11 +3,11 @@ package io.synod.cli.log;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.shared.Pause;
 import io.synod.consumer.PacedCursor;
 import io.synod.internal.Failure;
 import io.synod.internal.append.Appender;
 import io.synod.internal.append.Callbacks;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
@@ -134,9 +134,8 @@ public final class StreamClient implements AutoCloseable {
                         move(consumer, from, to, epoch);
                         onStored(to);
                     }
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                    throw new CommandFailure(ExitStatus.INTERRUPTED, "interrupted", e);
+                } catch (InterruptedException _) {
+                    throw Pause.interrupted();
                 }
             }
         };
@@ -152,7 +151,7 @@ public final class StreamClient implements AutoCloseable {
             return making.get();
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(ExitStatus.USAGE,
-                    ControlCharacters.escape(Bytes.ofUtf8(String.valueOf(e.getMessage()))).utf8(), e);
+                    ControlCharacters.escape(String.valueOf(e.getMessage())), e);
         }
     }
 
@@ -160,7 +159,7 @@ public final class StreamClient implements AutoCloseable {
     public static LogPosition place(String what, String text) {
         if (!text.matches("[1-9]\\d{0,14}(:\\d{1,9})?")) {
             throw new CommandFailure(ExitStatus.USAGE, what + " is '"
-                    + ControlCharacters.escape(Bytes.ofUtf8(text)).utf8() + "'; must be a position, such as 42:7");
+                    + ControlCharacters.escape(text) + "'; must be a position, such as 42:7");
         }
         String[] parts = text.split(":", -1);
         return new LogPosition(Long.parseLong(parts[0]), parts.length == 1 ? 0 : Integer.parseInt(parts[1]));

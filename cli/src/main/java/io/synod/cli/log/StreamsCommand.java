@@ -56,7 +56,7 @@ public final class StreamsCommand extends Subcommand {
     private OutputFormat format = OutputFormat.TEXT;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected void execute() throws IOException, InterruptedException {
         Ranges.atLeast("--limit", limit, 1);
         var _ = StreamClient.withinLimits(() -> ListRequest.of(prefix, after, 1));
         try (ClusterAccess access = cluster.open()) {
@@ -66,7 +66,6 @@ public final class StreamsCommand extends Subcommand {
         } catch (Failure e) {
             throw new CommandFailure(statusOf(e), String.valueOf(e.getMessage()), e);
         }
-        return ExitStatus.OK.code();
     }
 
     private static ExitStatus statusOf(Failure failure) {
@@ -112,7 +111,6 @@ public final class StreamsCommand extends Subcommand {
         } else if (left == limit) {
             err.println("no stream found");
         }
-        err.flush();
     }
 
     private Bytes lineOf(StreamListing.Item stream, LogId log) {

@@ -86,14 +86,12 @@ public final class SubmitCommand extends Subcommand {
     @Option(
             names = {"-o", "--outstanding"},
             paramLabel = "N",
-            defaultValue = "4096",
             description = "How many values may be in flight at a time. Default: ${DEFAULT-VALUE}.")
-    private int outstanding;
+    private int outstanding = 4_096;
 
     @Option(
             names = {"-p", "--proposer"},
             paramLabel = "ID",
-            defaultValue = "0",
             description = "The id of the proposer to try first. Default: ${DEFAULT-VALUE}.")
     private int proposer;
 
@@ -106,12 +104,12 @@ public final class SubmitCommand extends Subcommand {
     private volatile boolean isSignalled;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected void execute() throws IOException, InterruptedException {
         Ranges.within("--outstanding", outstanding, 1, OUTSTANDING_MAX);
         Ranges.atLeast("--deadline in milliseconds", deadline.toMillis(), 1);
         labels = append.labels();
         try (ClusterAccess access = cluster.openToWrite(deadline, this::tuned)) {
-            return (append.isAtomic() ? submitAtomically(access) : submitEach(access)).code();
+            exitWith(append.isAtomic() ? submitAtomically(access) : submitEach(access));
         }
     }
 
@@ -264,7 +262,6 @@ public final class SubmitCommand extends Subcommand {
         long unknown = submitted - delivered - appender.refused();
         err.println("synod: stopped by a signal after line " + submitted + " of the input: " + delivered + " delivered"
                 + (unknown == 0 ? "" : ", " + unknown + " unknown, may be decided yet"));
-        err.flush();
     }
 
     /** Says why nothing happens, if the cluster has opened no session. */
@@ -274,7 +271,6 @@ public final class SubmitCommand extends Subcommand {
         }
         if (!(appender.submitter() instanceof NodeSubmitter own)) {
             err.println("synod: waiting for the cluster, which has not opened a session yet");
-            err.flush();
             return;
         }
         var _ = own.node().loop().call((nowNanos, _) -> own.client().view(nowNanos)).thenAcceptAsync(view -> {
@@ -283,7 +279,6 @@ public final class SubmitCommand extends Subcommand {
             err.println("synod: waiting for the cluster: " + answering + " of " + acceptors.size()
                     + " acceptors answer, "
                     + (view.leader() < 0 ? "no proposer leads" : "proposer " + view.leader() + " leads"));
-            err.flush();
         });
     }
 }

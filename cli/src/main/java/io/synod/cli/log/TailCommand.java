@@ -42,7 +42,6 @@ public final class TailCommand extends Subcommand {
     @Option(
             names = "--from",
             paramLabel = "N|TIME|earliest|latest",
-            defaultValue = "earliest",
             description = {
                     "Where to begin: an instance, an instance and index such as 42:7, a time such as "
                             + "2026-12-24T18:00:00Z, earliest (the oldest retained value) or latest (the present). "
@@ -67,7 +66,6 @@ public final class TailCommand extends Subcommand {
     @Option(
             names = "--format",
             paramLabel = "text|long|json|raw",
-            defaultValue = "text",
             description = "How to print a value. The format long adds the time, streams and headers; raw prints only "
                     + "the unchanged bytes and a line feed. Default: ${DEFAULT-VALUE}.")
     private ValueFormat format = ValueFormat.TEXT;
@@ -91,7 +89,7 @@ public final class TailCommand extends Subcommand {
     private @Nullable String consumer;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected void execute() throws IOException, InterruptedException {
         Ranges.atLeast("--limit", limit, 0);
         var _ = StreamClient.withinLimits(() -> StreamFilter.of(streams));
         if (isExact) {
@@ -103,19 +101,17 @@ public final class TailCommand extends Subcommand {
         if (reverse && (follow || consumer != null || isGiven("--from"))) {
             throw new CommandFailure(ExitStatus.USAGE, "--reverse takes none of --follow, --consumer and --from");
         }
-        String name = consumer;
-        if (name == null) {
+        if (consumer == null) {
             try (ClusterAccess access = cluster.open()) {
                 print(access, null);
             }
-            return ExitStatus.OK.code();
+            return;
         }
         try (ClusterAccess access = cluster.openToWrite(); StreamClient client = new StreamClient(access)) {
             // This call explains a wrong name, a refused token and a cluster that does not answer.
-            var _ = client.positionOf(name);
+            var _ = client.positionOf(consumer);
             print(access, client);
         }
-        return ExitStatus.OK.code();
     }
 
     /** @param client moves the consumer; null without one */

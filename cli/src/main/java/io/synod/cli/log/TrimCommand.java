@@ -59,14 +59,13 @@ public final class TrimCommand extends Subcommand {
     private List<Integer> excluded = new ArrayList<>();
 
     @Override
-    public Integer call() {
+    protected void execute() {
         Ranges.atLeast("N", instance, 1);
         JsonCalls.Answer answer = ask(cluster.read());
         if (!answer.isOk()) {
             throw new CommandFailure(status(answer.status()), answer.problem());
         }
-        printOut(text(answer.as(TrimResult.class)));
-        return ExitStatus.OK.code();
+        out().println(text(answer.as(TrimResult.class)));
     }
 
     private String request() {

@@ -18,32 +18,17 @@ import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Adds and removes members of a running local cluster, and updates the cluster's plan. */
-public final class LocalMembers {
-
-    private final DataDirectory data;
-    private final @Nullable Path tokenFile;
-    private final Progress progress;
-    private final Duration deadline;
-    private final boolean mayLoseLog;
-
-    /**
-     * @param deadline how long one change may take
-     * @param mayLoseLog whether a learner may leave with the last copy of a part of the log
-     */
-    public LocalMembers(DataDirectory data, @Nullable Path tokenFile, Progress progress, Duration deadline,
-            boolean mayLoseLog) {
-        this.data = data;
-        this.tokenFile = tokenFile;
-        this.progress = progress;
-        this.deadline = deadline;
-        this.mayLoseLog = mayLoseLog;
-    }
+/**
+ * Adds and removes members of a running local cluster, and updates the cluster's plan.
+ *
+ * @param deadline how long one change may take
+ * @param mayLoseLog whether a learner may leave with the last copy of a part of the log
+ */
+public record LocalMembers(DataDirectory data, @Nullable Path tokenFile, Progress progress, Duration deadline,
+        boolean mayLoseLog) {
 
     /** Starts a process unless it runs, and makes it a member; if that is refused, it is stopped again. */
     public Members add(ServiceName service, @Nullable Integer phase1, @Nullable Integer phase2) {
@@ -56,7 +41,7 @@ public final class LocalMembers {
                     "no log is formed yet: the members are those that the cluster is started with");
         }
         boolean planned = plan.services().contains(service);
-        boolean member = MembersCalls.isMember(before, nodeOf(service).toString());
+        boolean member = MembersCalls.isMember(before, service.toString());
         boolean started = data.living(service) == null;
         ClusterPlan next = planned ? plan : plan.changed(service, true, roomy(plan, service));
         if (!planned) {
@@ -66,12 +51,8 @@ public final class LocalMembers {
             if (started) {
                 StartUp.prepare(data, next, progress, deadline.toSeconds()).startMissing(List.of(service));
             }
-            Map<String, @Nullable Object> request = new HashMap<>();
-            request.put("put", member ? nodeOf(service).toString()
-                    : nodeOf(service) + "=" + ClusterPlan.HOST + ":" + next.udpPort(service));
-            request.put("phase1", phase1);
-            request.put("phase2", phase2);
-            Members members = calls.change(request);
+            String put = member ? service.toString() : service + "=" + ClusterPlan.HOST + ":" + next.udpPort(service);
+            Members members = calls.change(put, null, phase1, phase2);
             data.change(next.changed(service, true, members.quorums()));
             return members;
         } catch (CommandFailure e) {
@@ -91,15 +72,11 @@ public final class LocalMembers {
     Members remove(ServiceName service, @Nullable Integer phase1, @Nullable Integer phase2) {
         ClusterPlan plan = data.requirePlan();
         requireNoTrimmer(plan, service);
-        Map<String, @Nullable Object> request = new HashMap<>();
-        request.put("remove", nodeOf(service));
-        request.put("phase1", phase1);
-        request.put("phase2", phase2);
         MembersCalls calls = calls();
         boolean left = plan.services().contains(service)
-                && !MembersCalls.isMember(calls.look(), nodeOf(service).toString());
+                && !MembersCalls.isMember(calls.look(), service.toString());
         // An interrupted command may have left the remaining steps undone.
-        return end(plan, service, left ? calls.awaitComplete() : calls.change(request));
+        return end(plan, service, left ? calls.awaitComplete() : calls.change(null, nodeOf(service), phase1, phase2));
     }
 
     /** Ends a process that is no member any more, and takes it out of the plan. */
@@ -122,13 +99,13 @@ public final class LocalMembers {
         if (!plan.services().contains(former)) {
             throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: " + former + " is no member here");
         }
-        if (!MembersCalls.isMember(before, nodeOf(former).toString())) {
+        if (!MembersCalls.isMember(before, former.toString())) {
             // An interrupted command may have left the remaining steps undone.
             return remove(former, phase1, phase2);
         }
         ServiceName next = plan.services().stream()
                 .filter(service -> service.type() == former.type()
-                        && !MembersCalls.isMember(before, nodeOf(service).toString()))
+                        && !MembersCalls.isMember(before, service.toString()))
                 .findFirst().orElse(new ServiceName(former.type(), plan.count(former.type())));
         ClusterPlan both = plan.services().contains(next) ? plan : plan.changed(next, true, roomy(plan, next));
         data.change(both);
@@ -140,7 +117,7 @@ public final class LocalMembers {
             members = new MemberReplacement(calls(), progress, phase1, phase2).replace(nodeOf(former), nodeOf(next),
                     LocalServices.here(both.udpPort(next)));
         } catch (CommandFailure e) {
-            if (e.status() != ExitStatus.UNKNOWN && !MembersCalls.isMember(calls.look(), nodeOf(next).toString())) {
+            if (e.status() != ExitStatus.UNKNOWN && !MembersCalls.isMember(calls.look(), next.toString())) {
                 LocalCluster.stop(data, List.of(next));
                 data.change(plan);
             }

@@ -16,33 +16,21 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.udp.address.PeerAddress;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces a member, which may be dead or alive, with a running service. */
-final class MemberReplacement {
+/**
+ * Replaces a member, which may be dead or alive, with a running service.
+ *
+ * @param phase1 the phase-1 quorum afterwards; null for the present one
+ * @param phase2 the same for phase 2
+ */
+record MemberReplacement(MembersCalls members, Progress progress, @Nullable Integer phase1, @Nullable Integer phase2) {
 
     private static final long LOOK_MILLIS = 500;
     /** Each attempt at a removal leaves a line in the audit log. */
     private static final long COPY_LOOK_MILLIS = 2_000;
-
-    private final MembersCalls members;
-    private final Progress progress;
-    private final @Nullable Integer phase1;
-    private final @Nullable Integer phase2;
-
-    /**
-     * @param phase1 the phase-1 quorum afterwards; null for the present one
-     * @param phase2 the same for phase 2
-     */
-    MemberReplacement(MembersCalls members, Progress progress, @Nullable Integer phase1, @Nullable Integer phase2) {
-        this.members = members;
-        this.progress = progress;
-        this.phase1 = phase1;
-        this.phase2 = phase2;
-    }
 
     /**
      * Waits until a service answers, and returns who it is.
@@ -87,7 +75,7 @@ final class MemberReplacement {
         boolean hasFormer = MembersCalls.isMember(before, former.toString());
         if (next.equals(former) && hasFormer) {
             requireMovedOrEmpty(former, address);
-            return change(put, null);
+            return members.change(put, null, phase1, phase2);
         }
         if (MembersCalls.isMember(before, next.toString())) {
             if (hasFormer) {
@@ -109,7 +97,7 @@ final class MemberReplacement {
         if (othersHaveLog || !hasLog) {
             // No membership has both nodes, so the quorums stay as they are, and nothing waits for a dead member.
             try {
-                return change(put, former);
+                return members.change(put, former, phase1, phase2);
             } catch (CommandFailure e) {
                 if (!hasLog || !isLastCopy(e)) {
                     throw e;
@@ -135,7 +123,7 @@ final class MemberReplacement {
     private Members removeOnceCopied(NodeId former, NodeId next) {
         while (true) {
             try {
-                return change(null, former);
+                return members.change(null, former, phase1, phase2);
             } catch (CommandFailure e) {
                 if (!isLastCopy(e)) {
                     throw e;
@@ -166,14 +154,5 @@ final class MemberReplacement {
                         + " host that is to take its place");
             }
         }
-    }
-
-    private Members change(@Nullable String put, @Nullable NodeId removed) {
-        Map<String, @Nullable Object> request = new HashMap<>();
-        request.put("put", put);
-        request.put("remove", removed);
-        request.put("phase1", phase1);
-        request.put("phase2", phase2);
-        return members.change(request);
     }
 }

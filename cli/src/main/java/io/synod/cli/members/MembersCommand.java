@@ -110,7 +110,7 @@ public final class MembersCommand extends Subcommand {
     private OutputFormat format = OutputFormat.TEXT;
 
     @Override
-    public Integer call() throws IOException {
+    protected void execute() throws IOException {
         Progress progress = newProgress();
         ClusterFile file = cluster.read();
         if (confirmed && (action == null || action == Action.add || action == Action.lead)) {
@@ -132,7 +132,6 @@ public final class MembersCommand extends Subcommand {
             Site.follow(elsewhere, roster, progress::line);
         }
         print(withAddresses(members, roster));
-        return ExitStatus.OK.code();
     }
 
     private int leaderId() {
@@ -146,41 +145,37 @@ public final class MembersCommand extends Subcommand {
     private Members change(Action what, MembersCalls calls, Progress progress) throws IOException {
         NodeType role = Arrays.stream(NodeType.values()).filter(type -> type.name().equalsIgnoreCase(roleName))
                 .findFirst().orElse(null);
-        Integer number = id;
-        String where = address;
-        if (role == null || role == NodeType.CLIENT || number == null) {
+        if (role == null || role == NodeType.CLIENT || id == null) {
             throw new CommandFailure(ExitStatus.USAGE,
                     what + " takes a role (acceptor, proposer, learner, replica) and an id");
         }
-        ServiceName service = new ServiceName(role, Ranges.within("ID", number, 0, NodeType.IDS_MAX - 1));
-        if (what == Action.remove && where != null || what == Action.move && where == null) {
+        ServiceName service = new ServiceName(role, Ranges.within("ID", id, 0, NodeType.IDS_MAX - 1));
+        NodeId node = NodeId.of(role, id);
+        if (what == Action.remove && address != null || what == Action.move && address == null) {
             throw new CommandFailure(ExitStatus.USAGE,
-                    what + " takes " + (where == null ? "the new" : "no") + " HOST:PORT");
+                    what + " takes " + (address == null ? "the new" : "no") + " HOST:PORT");
         }
-        if (!cluster.isRemote() && where == null) {
+        if (!cluster.isRemote() && address == null) {
             LocalMembers local = new LocalMembers(DataDirectory.of(cluster.directory()), cluster.tokenFile(), progress,
                     deadline, confirmed);
             return what == Action.add ? local.add(service, phase1, phase2)
                     : what == Action.replace ? local.replace(service, phase1, phase2)
                             : local.remove(service, phase1, phase2);
         }
-        if (what != Action.remove && where == null) {
+        if (what != Action.remove && address == null) {
             throw new CommandFailure(ExitStatus.USAGE, what + " takes the HOST:PORT of the datagrams of "
                     + (what == Action.add ? service : "the new " + role) + ", which you have started there");
         }
-        if (what == Action.replace && where != null) {
-            PeerAddress udp = successor(where);
+        if (what == Action.replace && address != null) {
+            PeerAddress udp = successor(address);
             NodeId next =
                     MemberReplacement.identify(udp, role, new LocalServices(cluster.calls(cluster.read()), ANSWER_MAX),
                             deadline, progress);
-            return new MemberReplacement(calls, progress, phase1, phase2).replace(NodeId.of(role, number), next, udp);
+            return new MemberReplacement(calls, progress, phase1, phase2).replace(node, next, udp);
         }
-        Map<String, @Nullable Object> request = new HashMap<>();
-        String node = NodeId.of(role, number).toString();
-        request.put(what == Action.remove ? "remove" : "put", where == null ? node : node + "=" + where);
-        request.put("phase1", phase1);
-        request.put("phase2", phase2);
-        return calls.change(request);
+        return what == Action.remove
+                ? calls.change(null, node, phase1, phase2)
+                : calls.change(node + "=" + address, null, phase1, phase2);
     }
 
     /**
@@ -238,7 +233,6 @@ public final class MembersCommand extends Subcommand {
         PrintWriter out = out();
         if (format == OutputFormat.JSON) {
             out.println(JsonMapper.shared().writeValueAsString(members));
-            out.flush();
             return;
         }
         table(members).print(out);
@@ -248,6 +242,5 @@ public final class MembersCommand extends Subcommand {
         if (!waitsFor.isEmpty()) {
             out.println("not complete: " + waitsFor);
         }
-        out.flush();
     }
 }

@@ -44,7 +44,7 @@ public final class UpgradeCommand extends Subcommand {
     private boolean cutOffClients;
 
     @Override
-    public Integer call() {
+    protected void execute() {
         Progress progress = newProgress();
         ClusterFile file = cluster.read();
         MembersCalls members = new MembersCalls(file, cluster.calls(file), deadline, progress::state);
@@ -67,8 +67,7 @@ public final class UpgradeCommand extends Subcommand {
             progress.clear();
             cutOff.forEach(client -> out().println("the client at " + client + " is cut off"));
         }
-        printOut("all speak protocol level " + highest + (highest > present ? " now" : " already"));
-        return ExitStatus.OK.code();
+        out().println("all speak protocol level " + highest + (highest > present ? " now" : " already"));
     }
 
     private static boolean canRunAt(int level, ServiceState service) {

@@ -74,13 +74,12 @@ public final class RecoverCommand extends Subcommand {
     private boolean yes;
 
     @Override
-    public Integer call() throws IOException {
+    protected void execute() throws IOException {
         Progress progress = newProgress();
         Continuation continuation = remote.isGiven(spec(), List.of("--data"), List.of("--token-file"))
                 ? recoverRemotely(progress)
                 : recoverHere(progress);
         sayContinued(continuation, progress);
-        return ExitStatus.OK.code();
     }
 
     /** Tells the operator where a new log has begun. */
@@ -174,7 +173,6 @@ public final class RecoverCommand extends Subcommand {
         if (!yes) {
             found.account().forEach(out()::println);
             more.forEach(out()::println);
-            out().flush();
             throw new CommandFailure(ExitStatus.REFUSED, "nothing was done; "
                     + (found.hasSurplus() ? "--give-up --yes" : "--yes")
                     + " begins the new log, which cannot be undone");

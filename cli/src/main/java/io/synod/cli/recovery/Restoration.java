@@ -138,11 +138,10 @@ final class Restoration implements AutoCloseable {
             StoreFiles.move(target.stores(), aside);
             say.accept("the stores of this try are in " + aside + " until you delete them; the backup is unchanged");
         }
-        byte[] plan = formerPlan;
-        if (plan == null) {
+        if (formerPlan == null) {
             target.forgetPlan();
         } else {
-            StoreFiles.write(target.planFile(), plan);
+            StoreFiles.write(target.planFile(), formerPlan);
         }
     }
 }

@@ -79,13 +79,13 @@ public final class RestoreCommand extends Subcommand {
     private final ProtectionOptions protection = new ProtectionOptions();
 
     @Override
-    public Integer call() throws IOException {
+    protected void execute() throws IOException {
         Progress progress = newProgress();
         BackupDirectory directory = new BackupDirectory(backup, progress::line);
         if (remote.isGiven(spec(), List.of("--data", "--acceptors", "--port-offset", "--tokens", "--tls"),
                 List.of("--token-file", "--yes"))) {
             restoreRemotely(directory, progress);
-            return ExitStatus.OK.code();
+            return;
         }
         DataDirectory target = data.directory();
         try (CommandLock _ = directory.lockToRead()) {
@@ -101,7 +101,6 @@ public final class RestoreCommand extends Subcommand {
             requireNoCluster(target);
             restore(directory, target, progress);
         }
-        return ExitStatus.OK.code();
     }
 
     private void restore(BackupDirectory directory, DataDirectory target, Progress progress) throws IOException {

@@ -7,29 +7,21 @@ import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.Pause;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.membership.Continuation;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the operator what has become of the erasures that came after the part of the log that a restore takes over. */
-final class RestoredErasures {
+/**
+ * Tells the operator what has become of the erasures that came after the part of the log that a restore takes over.
+ *
+ * @param backup all instances that the backup has
+ */
+record RestoredErasures(Continuation backup, ServiceCalls calls, Consumer<String> say) {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(5);
     private static final long STANDSTILL_NANOS = Duration.ofSeconds(20).toNanos();
     private static final long PRESENT_MILLIS_MAX = 2_000;
     private static final long LOOK_MILLIS = 200;
-
-    private final Continuation backup;
-    private final ServiceCalls calls;
-    private final Consumer<String> say;
-
-    /** @param backup all instances that the backup has */
-    RestoredErasures(Continuation backup, ServiceCalls calls, Consumer<String> say) {
-        this.backup = backup;
-        this.calls = calls;
-        this.say = say;
-    }
 
     /** Returns whether a learner of a cluster that is about to be replaced has all erasures after the backup. */
     boolean areKnownTo(Roster roster) {
@@ -52,11 +44,7 @@ final class RestoredErasures {
 
     /** A learner that is empty, behind or cut off has a record without gaps too, which lacks the later erasures. */
     private boolean reachesPresent(NodeResponse learner) {
-        try {
-            return new JsonCalls(learner, calls).get("/api/position?wait=" + PRESENT_MILLIS_MAX, ANSWER_MAX).isOk();
-        } catch (IOException _) {
-            return false;
-        }
+        return new JsonCalls(learner, calls).tryGet("/api/position?wait=" + PRESENT_MILLIS_MAX, ANSWER_MAX).isOk();
     }
 
     /**
@@ -100,11 +88,6 @@ final class RestoredErasures {
     }
 
     private @Nullable ErasureList page(NodeResponse learner, long after) {
-        try {
-            JsonCalls.Answer answer = new JsonCalls(learner, calls).get("/api/erasures?after=" + after, ANSWER_MAX);
-            return answer.isOk() ? answer.as(ErasureList.class) : null;
-        } catch (IOException _) {
-            return null;
-        }
+        return new JsonCalls(learner, calls).tryGet("/api/erasures?after=" + after, ANSWER_MAX).ifOk(ErasureList.class);
     }
 }

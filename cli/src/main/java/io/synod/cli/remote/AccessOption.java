@@ -158,6 +158,5 @@ public final class AccessOption {
 
     private static void tell(CommandSpec command, String news) {
         command.commandLine().getErr().println("synod: " + news);
-        command.commandLine().getErr().flush();
     }
 }

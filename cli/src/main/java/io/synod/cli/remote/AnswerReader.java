@@ -9,11 +9,11 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -92,14 +92,9 @@ public final class AnswerReader {
     }
 
     private static @Nullable List<Object> list(JsonNode json, Type elements) {
-        List<Object> list = new ArrayList<>();
-        for (JsonNode element : json) {
-            Object value = value(element, elements);
-            if (value != null) {
-                list.add(value);
-            }
-        }
-        return json.isArray() ? list : null;
+        return json.isArray()
+                ? json.valueStream().flatMap(element -> Stream.ofNullable(value(element, elements))).toList()
+                : null;
     }
 
     private static @Nullable Map<String, Object> map(JsonNode json, Type values) {

@@ -110,7 +110,6 @@ public final class ClusterOption {
         if (roster.whyUnreached() != null) {
             err.println(
                     "synod: " + roster.whyUnreached() + ". The command still tries to reach the cluster by datagrams");
-            err.flush();
         }
         return roster.file();
     }

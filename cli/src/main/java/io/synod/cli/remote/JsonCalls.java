@@ -8,7 +8,6 @@ import io.synod.cluster.http.HttpEndpoint;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.Learners;
-import io.synod.protocol.NodeId;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -39,6 +38,11 @@ public final class JsonCalls {
             return AnswerReader.read(body, type);
         }
 
+        /** Returns the body as {@link #as} does; null unless the answer is a success. */
+        public <T extends Record> @Nullable T ifOk(Class<T> type) {
+            return isOk() ? as(type) : null;
+        }
+
         /** What a problem (RFC 9457) says, or the status if it says nothing. */
         public String problem() {
             String detail = as(Problem.class).detail();
@@ -50,20 +54,9 @@ public final class JsonCalls {
     private final Endpoint endpoint;
     private final Supplier<Learners> asLearner;
 
-    /**
-     * Makes calls to one service.
-     *
-     * @param node who it is
-     * @param address where it answers
-     * @param calls how it is called
-     */
-    public JsonCalls(NodeId node, PeerAddress address, ServiceCalls calls) {
-        this(node.toString(), address, calls);
-    }
-
     /** Makes calls to a node where it was sighted. */
     public JsonCalls(NodeResponse node, ServiceCalls calls) {
-        this(node.node(), node.http(), calls);
+        this(node.node().toString(), node.http(), calls);
     }
 
     /** @param called how people call the service */
@@ -124,6 +117,15 @@ public final class JsonCalls {
      */
     public Answer get(String path, Duration wait) throws IOException {
         return call(path, null, wait);
+    }
+
+    /** Gets a path as {@link #get} does, but returns the status 0 if the service does not answer. */
+    public Answer tryGet(String path, Duration wait) {
+        try {
+            return get(path, wait);
+        } catch (IOException _) {
+            return new Answer(0, JsonNodeFactory.instance.nullNode());
+        }
     }
 
     /** Posts JSON, otherwise as {@link #get}. */

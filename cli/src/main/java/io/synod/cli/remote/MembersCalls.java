@@ -7,10 +7,12 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.protocol.NodeId;
 import io.synod.protocol.RoleType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,9 +39,7 @@ public final class MembersCalls {
     private static final List<Integer> REFUSED = List.of(401, 403, CONFLICT);
 
     /** Is the cause of a refusal if a learner would leave with the last copy of a part of the log. */
-    public static final class LastCopyException extends Exception {
-        private static final long serialVersionUID = 1L;
-    }
+    public static final class LastCopyException extends Exception {}
 
     private final ServiceCalls calls;
     private final long endNanos;
@@ -135,15 +135,22 @@ public final class MembersCalls {
     }
 
     private static @Nullable Members look(JsonCalls proposer) {
-        try {
-            JsonCalls.Answer answer = proposer.get(PATH, LOOK_MAX);
-            if (REFUSED.contains(answer.status())) {
-                throw new CommandFailure(ExitStatus.REFUSED, answer.problem());
-            }
-            return answer.isOk() ? answer.as(Members.class) : null;
-        } catch (IOException _) {
-            return null;
+        JsonCalls.Answer answer = proposer.tryGet(PATH, LOOK_MAX);
+        if (REFUSED.contains(answer.status())) {
+            throw new CommandFailure(ExitStatus.REFUSED, answer.problem());
         }
+        return answer.ifOk(Members.class);
+    }
+
+    /** Puts a member in, removes one, or does both, as {@link #change(Map)} does. Null is what is not given. */
+    public Members change(@Nullable String put, @Nullable NodeId removed, @Nullable Integer phase1,
+            @Nullable Integer phase2) {
+        Map<String, @Nullable Object> request = new HashMap<>();
+        request.put("put", put);
+        request.put("remove", removed);
+        request.put("phase1", phase1);
+        request.put("phase2", phase2);
+        return change(request);
     }
 
     /**
@@ -250,7 +257,7 @@ public final class MembersCalls {
         return Objects.toString(members.waitsFor(), "");
     }
 
-    /** Returns whether a node is a member. */
+    /** Returns whether the node of a name is a member. */
     public static boolean isMember(Members members, String node) {
         return Stream.of(members.acceptors(), members.proposers(), members.learners()).flatMap(List::stream)
                 .anyMatch(member -> member.node().equalsIgnoreCase(node));

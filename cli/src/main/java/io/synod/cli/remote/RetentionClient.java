@@ -17,7 +17,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Asks the learners of a cluster about retention, and changes it through one of them. */
-public final class RetentionClient {
+public record RetentionClient(Roster roster, ServiceCalls calls) {
 
     /** This exceeds the waits of a learner for the end of the log and for the decision. */
     private static final Duration CHANGE_MAX = Duration.ofSeconds(40);
@@ -31,14 +31,6 @@ public final class RetentionClient {
      * @param problem why it has not; empty if it has
      */
     public record Told(JsonCalls learner, String name, @Nullable RetentionStatus status, String problem) {}
-
-    private final Roster roster;
-    private final ServiceCalls calls;
-
-    public RetentionClient(Roster roster, ServiceCalls calls) {
-        this.roster = roster;
-        this.calls = calls;
-    }
 
     /**
      * Asks each learner for its retention, and for what other limits would drop. The first result has a status.

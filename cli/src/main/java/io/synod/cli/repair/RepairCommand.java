@@ -44,7 +44,7 @@ public final class RepairCommand extends Subcommand {
     private Path from;
 
     @Override
-    public Integer call() {
+    protected void execute() {
         SourceStore source = SourceStore.in(from);
         RepairedCluster cluster = new RepairedCluster(option);
         Progress progress = newProgress();
@@ -59,11 +59,11 @@ public final class RepairCommand extends Subcommand {
         if (!history.unavailable().isEmpty()) {
             throw cluster.unavailable();
         }
-        printOut(offered == null ? "Nothing was filled, since no learner is known to lack what the others lack too."
-                + " 'synod scrub' looks for damage."
-                : history.givenUp().isEmpty() ? "Nothing is lost now. Other learners repair themselves."
-                        : "Still lost, and given up: " + history.givenUp().inWords() + ".");
-        return ExitStatus.OK.code();
+        out().println(offered
+                == null ? "Nothing was filled, since no learner is known to lack what the others lack too."
+                        + " 'synod scrub' looks for damage."
+                        : history.givenUp().isEmpty() ? "Nothing is lost now. Other learners repair themselves."
+                                : "Still lost, and given up: " + history.givenUp().inWords() + ".");
     }
 
     /** Returns the learners that can repair, the one that needs most first, and names the others. */
@@ -105,7 +105,7 @@ public final class RepairCommand extends Subcommand {
             throw repair.gained().isEmpty() ? e : new CommandFailure(ExitStatus.FAILED,
                     learner + " has filled " + repair.gained().inWords() + ", and then failed: " + e.getMessage(), e);
         }
-        printOut(learner + " has filled " + repair.gained().inWords() + " from " + from + ", which has "
+        out().println(learner + " has filled " + repair.gained().inWords() + " from " + from + ", which has "
                 + offered.inWords() + ".");
         // Instances at the end of a log are stored a moment after they are delivered.
         long endNanos = System.nanoTime() + STORED_MAX.toNanos();

@@ -48,7 +48,7 @@ public final class ScrubCommand extends Subcommand {
     private final List<CommandFailure> failures = new ArrayList<>();
 
     @Override
-    public Integer call() {
+    protected void execute() {
         RepairedCluster cluster = new RepairedCluster(option);
         Progress progress = newProgress();
         List<WatchedScrub> running = new ArrayList<>();
@@ -88,8 +88,7 @@ public final class ScrubCommand extends Subcommand {
                     failures.stream().map(CommandFailure::getMessage).collect(Collectors.joining("\n")));
         }
         Stream.of(cluster.history().note(), cluster.history().problem()).filter(line -> !line.isEmpty())
-                .forEach(this::printOut);
-        return ExitStatus.OK.code();
+                .forEach(out()::println);
     }
 
     private List<NodeResponse> nodesOf(RepairedCluster cluster) {
@@ -102,8 +101,9 @@ public final class ScrubCommand extends Subcommand {
         try {
             JsonCalls.Answer answer = calls.ask("/actuator/scrub/node", "{}", RepairedCluster.ANSWER_MAX);
             if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-                printErr(calls + " checks no acceptor's store and no write-ahead log: it runs a version before 0.7.0,"
-                        + " or does not expose the endpoint scrub");
+                err().println(
+                        calls + " checks no acceptor's store and no write-ahead log: it runs a version before 0.7.0,"
+                                + " or does not expose the endpoint scrub");
             } else {
                 var _ = RepairedCluster.require(calls, answer);
             }
@@ -151,7 +151,7 @@ public final class ScrubCommand extends Subcommand {
                     System.nanoTime())) {
                 return false;
             }
-            printOut(scrub.outcome());
+            out().println(scrub.outcome());
         } catch (CommandFailure e) {
             failures.add(e);
         }

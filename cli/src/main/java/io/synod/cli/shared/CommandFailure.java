@@ -5,8 +5,6 @@ import java.nio.file.FileSystemException;
 
 /** Ends a command with one line on standard error and an exit status. Thrown for what a user can understand and fix. */
 public final class CommandFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final ExitStatus status;
 
     public CommandFailure(ExitStatus status, String message) {

@@ -29,8 +29,6 @@ public final class LineReader {
 
     /** Thrown for a line that is refused. All earlier lines have already been returned. */
     public static final class RefusedException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         RefusedException(String why) {
             super(why);
         }

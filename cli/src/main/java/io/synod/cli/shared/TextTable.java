@@ -3,6 +3,7 @@ package io.synod.cli.shared;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A table of text whose columns are as wide as they need to be. Columns of numbers are set to the right. */
 public final class TextTable {
@@ -17,10 +18,7 @@ public final class TextTable {
 
     /** Adds a row; a column for each header. */
     public void row(Object... cells) {
-        List<String> row = new ArrayList<>();
-        for (Object cell : cells) {
-            row.add(String.valueOf(cell));
-        }
+        List<String> row = Stream.of(cells).map(String::valueOf).toList();
         if (row.size() != rows.getFirst().size()) {
             throw new IllegalArgumentException(row.size() + " cells for " + rows.getFirst().size() + " columns");
         }
@@ -42,7 +40,6 @@ public final class TextTable {
         for (List<String> row : rows) {
             out.println(line(row, widths, numeric));
         }
-        out.flush();
     }
 
     private static String line(List<String> row, int[] widths, boolean[] numeric) {

@@ -66,7 +66,7 @@ public final class InitCommand extends Subcommand {
     private boolean refresh;
 
     @Override
-    public Integer call() throws IOException {
+    protected void execute() throws IOException {
         if (Stream.of(!hosts.isEmpty(), added != null, refresh).filter(given -> given).count() != 1) {
             throw new CommandFailure(ExitStatus.USAGE,
                     "init takes either the hosts of a new cluster, --add or --refresh");
@@ -81,9 +81,8 @@ public final class InitCommand extends Subcommand {
         if (formingLevel.level() != null && hosts.isEmpty()) {
             throw new CommandFailure(ExitStatus.USAGE, "--forming-level is for a new cluster; leave it out");
         }
-        String host = added;
-        if (host != null) {
-            add(host);
+        if (added != null) {
+            add(added);
         } else if (refresh) {
             Site site = Site.in(directory);
             print(site.refresh(roster(site)), "Copy each folder to its host, and run there as root: sh FOLDER/install");
@@ -92,7 +91,6 @@ public final class InitCommand extends Subcommand {
                     "Copy each folder to its host, and run there as root: sh FOLDER/install [PACKAGE.deb]",
                     "Then: synod status --cluster " + Site.in(directory).clusterFile());
         }
-        return ExitStatus.OK.code();
     }
 
     private void add(String host) throws IOException {
@@ -161,6 +159,5 @@ public final class InitCommand extends Subcommand {
                 folder.address().port() + NodeType.HTTP_ABOVE_UDP));
         table.print(out());
         Stream.of(next).forEach(err()::println);
-        err().flush();
     }
 }

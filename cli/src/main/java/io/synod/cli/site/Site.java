@@ -1,5 +1,6 @@
 package io.synod.cli.site;
 
+import io.synod.cli.keys.KeygenCommand;
 import io.synod.cli.keys.TokenCommand;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
@@ -17,8 +18,6 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.membership.Continuation;
-import io.synod.protocol.seal.KeyRing;
-import io.synod.protocol.seal.SealKey;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +26,6 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -66,7 +64,6 @@ public final class Site {
     private static final String CLUSTER_TOKEN = "cluster.token";
     private static final String MARK = "# Written by synod init. Commands keep the line of the replicas up to date.";
     private static final Pattern SERVICE_FILE = Pattern.compile("replica-(\\d{1,2})\\.yml");
-    private static final int FIRST_KEY = 1;
 
     /**
      * What the configuration of a host says of the cluster.
@@ -173,8 +170,7 @@ public final class Site {
         SortedMap<Integer, PeerAddress> byId = new TreeMap<>();
         replicas.forEach(address -> byId.put(byId.size(), address));
         Cluster cluster = new Cluster(name, byId, null, null);
-        SecretFile.create(directory.resolve(CLUSTER_KEYS),
-                KeyFile.text(KeyRing.of(SealKey.draw(FIRST_KEY, new SecureRandom()))));
+        SecretFile.create(directory.resolve(CLUSTER_KEYS), KeygenCommand.newKeys());
         SecretFile.create(directory.resolve(TOKENS),
                 text(List.of(TokenCommand.create("cluster", HttpRole.SUBMITTER, directory.resolve(CLUSTER_TOKEN)),
                         TokenCommand.create("ops", HttpRole.OPERATOR, directory.resolve("ops.token")))));

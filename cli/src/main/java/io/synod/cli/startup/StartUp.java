@@ -283,9 +283,7 @@ public final class StartUp {
 
     private void showLog(ServiceName service) {
         progress.line("--- " + data.logFile(service));
-        for (String line : LogTail.lines(data.logFile(service), LOG_LINES)) {
-            progress.line(line);
-        }
+        LogTail.lines(data.logFile(service), LOG_LINES).forEach(progress::line);
         progress.line("---");
     }
 }

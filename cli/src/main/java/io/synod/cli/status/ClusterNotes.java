@@ -5,20 +5,17 @@ import io.synod.cli.keys.RotationProgress;
 import io.synod.protocol.NodeType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The remarks below the table of processes: complaints, keys, and learners that trims wait for or leave out. */
-final class ClusterNotes {
-
-    private final List<ServiceState> services;
-
-    ClusterNotes(List<ServiceState> services) {
-        this.services = services;
-    }
+record ClusterNotes(List<ServiceState> services) {
 
     /** Returns one sentence for each remark. */
     List<String> lines() {
@@ -26,10 +23,7 @@ final class ClusterNotes {
         for (ServiceState service : services) {
             service.report().complaints().forEach(complaint -> lines.add(service.name() + " " + complaint));
         }
-        addUnlessNull(lines, strayed());
-        addUnlessNull(lines, sealing());
-        addUnlessNull(lines, rotation());
-        addUnlessNull(lines, trimHeldUp());
+        Stream.of(strayed(), sealing(), rotation(), trimHeldUp()).filter(Objects::nonNull).forEach(lines::add);
         Set<Integer> excluded = excludedLearners();
         excluded.forEach(learner -> lines.add("acceptors trim without " + learnerNamed(learner) + " until it is back"));
         Set<Integer> leftOut = new TreeSet<>();
@@ -44,12 +38,6 @@ final class ClusterNotes {
 
     private long trimmed() {
         return services.stream().mapToLong(ServiceState::trimmed).max().orElse(0);
-    }
-
-    private static void addUnlessNull(List<String> lines, @Nullable String line) {
-        if (line != null) {
-            lines.add(line);
-        }
     }
 
     /**
@@ -109,23 +97,16 @@ final class ClusterNotes {
     /** Names the learners that keep acceptors from a requested trim; null if there are none. */
     private @Nullable String trimHeldUp() {
         long asked = services.stream().mapToLong(ServiceState::trimAsked).max().orElse(0);
-        List<Long> held = new ArrayList<>();
+        Map<Integer, Long> held = new TreeMap<>();
         for (ServiceState service : services) {
             List<Long> told = service.heldByLearners();
             for (int learner = 0; learner < told.size(); learner++) {
-                if (learner == held.size()) {
-                    held.add(0L);
-                }
-                held.set(learner, Math.max(held.get(learner), told.get(learner)));
+                held.merge(learner, Math.max(0, told.get(learner)), Math::max);
             }
         }
-        Set<Integer> excluded = excludedLearners();
-        List<String> late = new ArrayList<>();
-        for (int learner = 0; learner < held.size(); learner++) {
-            if (held.get(learner) < asked && !excluded.contains(learner)) {
-                late.add(learnerNamed(learner) + ", which holds up to " + held.get(learner));
-            }
-        }
+        held.keySet().removeAll(excludedLearners());
+        List<String> late = held.entrySet().stream().filter(learner -> learner.getValue() < asked)
+                .map(learner -> learnerNamed(learner.getKey()) + ", which holds up to " + learner.getValue()).toList();
         return asked <= trimmed() || late.isEmpty()
                 ? null
                 : "the trim up to instance " + asked + " waits for " + String.join("; ", late);
@@ -133,17 +114,11 @@ final class ClusterNotes {
 
     /** The learners that no acceptor waits for when it trims. */
     private Set<Integer> excludedLearners() {
-        Set<Integer> excluded = null;
-        for (ServiceState service : services) {
-            if (!service.heldByLearners().isEmpty()) {
-                if (excluded == null) {
-                    excluded = service.excludedLearners();
-                } else {
-                    excluded.retainAll(service.excludedLearners());
-                }
-            }
-        }
-        return excluded == null ? Set.of() : excluded;
+        List<Set<Integer>> byAcceptor = services.stream().filter(service -> !service.heldByLearners().isEmpty())
+                .map(ServiceState::excludedLearners).toList();
+        Set<Integer> excluded = new TreeSet<>(byAcceptor.isEmpty() ? Set.of() : byAcceptor.getFirst());
+        byAcceptor.forEach(excluded::retainAll);
+        return excluded;
     }
 
     private ServiceName learnerNamed(int id) {

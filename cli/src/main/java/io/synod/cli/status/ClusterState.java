@@ -198,7 +198,6 @@ public record ClusterState(List<ServiceState> services, Quorums quorums, List<Se
         }
         table.print(out);
         notes().forEach(out::println);
-        out.flush();
     }
 
     /** Returns a line about the copies of the log, and one about the scrubs; none without a learner on a disk. */

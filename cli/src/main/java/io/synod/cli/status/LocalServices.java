@@ -14,7 +14,6 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.health.Survey;
 import io.synod.udp.address.PeerAddress;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,28 +22,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks services for their state over HTTP. A service on this host is named by its port, and any other service by its
  * address. A service that does not answer in time counts as silent.
+ *
+ * @param timeout how long to wait for an answer
  */
-public final class LocalServices {
+public record LocalServices(ServiceCalls calls, Duration timeout) {
 
     private static final int FORBIDDEN = 403;
     private static final String READINESS = "/actuator/health/readiness";
 
-    private final ServiceCalls calls;
-    private final Duration wait;
-
-    /** @param wait how long to wait for an answer */
-    public LocalServices(ServiceCalls calls, Duration wait) {
-        this.calls = calls;
-        this.wait = wait;
-    }
-
     /** Gets a path of a service; null if nobody answers there in time. */
     public JsonCalls.@Nullable Answer get(int port, String path) {
-        try {
-            return new JsonCalls("the service", here(port), calls).get(path, wait);
-        } catch (IOException _) {
-            return null;
-        }
+        JsonCalls.Answer answer = new JsonCalls("the service", here(port), calls).tryGet(path, timeout);
+        return answer.status() == 0 ? null : answer;
     }
 
     public static PeerAddress here(int port) {
@@ -59,7 +48,7 @@ public final class LocalServices {
     public List<Survey.Answer<NodeView>> survey(List<PeerAddress> services) {
         List<Survey.Answer<NodeView>> answers;
         try {
-            answers = Surveys.of(calls, wait).ask(services);
+            answers = Surveys.of(calls, timeout).ask(services);
         } catch (InterruptedException _) {
             throw Pause.interrupted();
         }
@@ -75,7 +64,7 @@ public final class LocalServices {
      * @throws CommandFailure if a member asks for another token, or if only a cluster of another name answers
      */
     public Roster roster(ClusterFile cluster) {
-        Roster roster = Roster.survey(cluster, calls, wait);
+        Roster roster = Roster.survey(cluster, calls, timeout);
         roster.members().forEach(member -> requireToken(member.http(), member.answer()));
         return roster.isOfAnotherCluster() ? roster.requireReached() : roster;
     }
@@ -95,12 +84,8 @@ public final class LocalServices {
 
     /** Returns whether a service has announced that it stops, or answers no more. */
     boolean isStopping(PeerAddress service) {
-        try {
-            return new JsonCalls("the service", service, calls).get("/actuator/info", wait).body().path("stopping")
-                    .asBoolean(false);
-        } catch (IOException _) {
-            return true;
-        }
+        JsonCalls.Answer info = new JsonCalls("the service", service, calls).tryGet("/actuator/info", timeout);
+        return info.status() == 0 || info.body().path("stopping").asBoolean(false);
     }
 
     /** Returns whether the service at a port is ready, or reports that it was removed and will not become ready. */

@@ -80,22 +80,24 @@ public final class StatusCommand extends Subcommand {
     private List<String> remarks = List.of();
 
     @Override
-    public Integer call() {
+    protected void execute() {
+        exitWith(tell());
+    }
+
+    private ExitStatus tell() {
         file = ClusterOption.file(file, isGiven("--data"));
-        String node = spared;
-        if (node != null) {
-            return tellWhetherSpared(node).code();
+        if (spared != null) {
+            return tellWhetherSpared(spared);
         }
         if (ready) {
             if (watch != null) {
                 throw new CommandFailure(ExitStatus.USAGE, "--ready checks only once, so leave --watch out");
             }
-            return tellWhetherReady().code();
+            return tellWhetherReady();
         }
         Supplier<ClusterState> look = look();
-        Duration pause = watch;
-        if (pause != null) {
-            return watch(look, Ranges.positive("--watch", pause)).code();
+        if (watch != null) {
+            return watch(look, Ranges.positive("--watch", watch));
         }
         ClusterState before = look.get();
         ClusterState now = before;
@@ -105,16 +107,15 @@ public final class StatusCommand extends Subcommand {
         }
         print(now, before, out());
         if (!now.report().anyRuns()) {
-            return ExitStatus.UNREACHABLE.code();
+            return ExitStatus.UNREACHABLE;
         }
-        return (now.report().isHealthy() ? ExitStatus.OK : ExitStatus.FAILED).code();
+        return now.report().isHealthy() ? ExitStatus.OK : ExitStatus.FAILED;
     }
 
     /** Returns a function that surveys the cluster that the options name. */
     private Supplier<ClusterState> look() {
-        Path elsewhere = file;
-        if (elsewhere != null) {
-            RemoteCluster remote = remote(elsewhere);
+        if (file != null) {
+            RemoteCluster remote = remote(file);
             remarks = remote.remarks();
             return remote::look;
         }
@@ -157,7 +158,6 @@ public final class StatusCommand extends Subcommand {
         if (need != null && remote != null) {
             remote.adviceOnPods().forEach(out()::println);
         }
-        out().flush();
         return need == null ? ExitStatus.OK : ExitStatus.REFUSED;
     }
 
@@ -165,7 +165,7 @@ public final class StatusCommand extends Subcommand {
         try {
             ClusterState state = look().get();
             Verdict verdict = Verdict.of(state.report(), null);
-            printOut(format == OutputFormat.JSON ? StatusJson.of(state, verdict, null, remarks)
+            out().println(format == OutputFormat.JSON ? StatusJson.of(state, verdict, null, remarks)
                     : hint(verdict.toString()));
             return state.report().takesValues() ? ExitStatus.OK : ExitStatus.FAILED;
         } catch (CommandFailure e) {

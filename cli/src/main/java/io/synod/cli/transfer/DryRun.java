@@ -26,7 +26,7 @@ final class DryRun {
                 Bytes stored = new AtomicAppend(false, step.values(), List.of(), List.of()).value(i);
                 shown++;
                 show(shown, Objects.requireNonNull(LabeledValue.of(stored)),
-                        line -> out.accept(ControlCharacters.escape(Bytes.ofUtf8(line)).utf8()));
+                        line -> out.accept(ControlCharacters.escape(line)));
             }
             if (shown == SHOWN_VALUES) {
                 bar.show("checking", input.values(), ProgressBar.UNKNOWN);

@@ -71,7 +71,7 @@ public final class ExportCommand extends Subcommand {
     private boolean quiet;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected void execute() throws IOException, InterruptedException {
         var _ = StreamClient.withinLimits(() -> StreamFilter.of(streams));
         ReadStart begin = from == null ? null
                 : from.equals(EARLIEST) ? ReadStart.Edge.EARLIEST
@@ -94,7 +94,6 @@ public final class ExportCommand extends Subcommand {
                     : EARLIEST.equals(from) ? "" : ". '--from earliest' exports what is retained";
             throw new CommandFailure(ExitStatus.GONE, "the export would lack values: " + e.getMessage() + advice, e);
         }
-        return ExitStatus.OK.code();
     }
 
     /** Writes the lines, and returns the summary. */
@@ -172,9 +171,6 @@ public final class ExportCommand extends Subcommand {
 
         @Override
         public void value(long instance, int index, ByteBuffer value) {}
-
-        @Override
-        public void complete(long next) {}
 
         double shareAt(long instance) {
             first = first == 0 ? instance : first;

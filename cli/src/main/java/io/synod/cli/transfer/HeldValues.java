@@ -180,8 +180,5 @@ final class HeldValues {
         public void dropped() {
             values = LongStream.builder();
         }
-
-        @Override
-        public void complete(long next) {}
     }
 }

@@ -61,7 +61,7 @@ public final class ImportCommand extends Subcommand {
     private boolean quiet;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected void execute() throws IOException, InterruptedException {
         Path source = file == null || file.toString().equals("-") ? null : file;
         if (source != null && (!Files.exists(source) || Files.isDirectory(source))) {
             throw new CommandFailure(ExitStatus.USAGE, "there is no file " + source);
@@ -74,9 +74,9 @@ public final class ImportCommand extends Subcommand {
             int bytesMax = access.valueBytesMax();
             if (dryRun) {
                 try (InputStream in = source == null ? System.in : new FileInputStream(source.toFile())) {
-                    DryRun.check(new ImportInput(in, bytesMax), this::printOut, bar);
+                    DryRun.check(new ImportInput(in, bytesMax), out()::println, bar);
                 }
-                return ExitStatus.OK.code();
+                return;
             }
             int total = regular == null ? UNKNOWN_TOTAL : check(regular, bytesMax, bar);
             try (InputStream in = source == null ? System.in : new FileInputStream(source.toFile())) {
@@ -96,7 +96,6 @@ public final class ImportCommand extends Subcommand {
         } catch (ImportInput.BadLineException e) {
             throw new CommandFailure(ExitStatus.REFUSED, e.getMessage() + "\nnothing was written", e);
         }
-        return ExitStatus.OK.code();
     }
 
     private String nameOf(@Nullable Path regular) {

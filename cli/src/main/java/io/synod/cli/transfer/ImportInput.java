@@ -36,10 +36,8 @@ final class ImportInput {
 
     /** The input cannot be imported. The message names the line if one is to blame, and has no control characters. */
     static final class BadLineException extends IOException {
-        private static final long serialVersionUID = 1L;
-
         BadLineException(String message, @Nullable Throwable cause) {
-            super(ControlCharacters.escape(Bytes.ofUtf8(message)).utf8(), cause);
+            super(ControlCharacters.escape(message), cause);
         }
     }
 

@@ -10,15 +10,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Takes one input through the checks into the log, and says how to go on if that fails. One thread uses it. */
-final class ImportRun {
-
-    private final Importer importer;
-    private final ImportChecks checks;
-
-    ImportRun(Importer importer, ImportChecks checks) {
-        this.importer = importer;
-        this.checks = checks;
-    }
+record ImportRun(Importer importer, ImportChecks checks) {
 
     /**
      * Imports the first step and the rest of the input, and returns the summary.

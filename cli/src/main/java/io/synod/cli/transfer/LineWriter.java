@@ -78,9 +78,6 @@ final class LineWriter implements LogFeed.Consumer {
         advance(instance, value.hasMore());
     }
 
-    @Override
-    public void complete(long next) {}
-
     private void advance(long instance, boolean isWithinAppend) {
         if (!isWithinAppend) {
             origin = new Origin(origin.session, origin.number + 1);

@@ -70,7 +70,8 @@ class RepairCommandsTests {
                 "paxos.cluster.name=orders\npaxos.cluster.replicas=" + replica.udp());
         String[] words = Stream.concat(Stream.of(command, "--cluster=" + file),
                 command.equals("repair") ? Stream.of("--from=" + directory) : Stream.empty()).toArray(String[]::new);
-        return SynodCommand.commandLine().setOut(new PrintWriter(said)).setErr(new PrintWriter(said)).execute(words);
+        PrintWriter writer = new PrintWriter(said, true);
+        return SynodCommand.commandLine().setOut(writer).setErr(writer).execute(words);
     }
 
     private static Holding without(String holes) {

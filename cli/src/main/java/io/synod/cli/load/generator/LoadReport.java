@@ -64,7 +64,7 @@ public record LoadReport(
                 second,
                 valuesPerSecond(),
                 mbps(),
-                micros(latencyNanos.getTotalCount() == 0 ? 0 : latencyNanos.getMinValue()),
+                micros(min()),
                 latencyNanos.getMean() / 1e3,
                 micros(latencyNanos.getValueAtPercentile(50)),
                 micros(latencyNanos.getValueAtPercentile(99)),

@@ -129,9 +129,6 @@ final class Pacer {
     }
 
     private void wake() {
-        Thread pacing = thread;
-        if (pacing != null) {
-            LockSupport.unpark(pacing);
-        }
+        LockSupport.unpark(thread);
     }
 }
