@@ -232,11 +232,10 @@ public final class ConsumerClaim<T> implements AutoCloseable {
     }
 
     private List<Position> positionsOf(List<LogPosition> values) {
-        ConsumerView claimed = granted;
-        if (claimed == null || values.isEmpty()) {
+        if (granted == null || values.isEmpty()) {
             return List.of();
         }
-        String id = claimed.log().toString();
+        String id = granted.log().toString();
         return values.stream().map(value -> new Position(id, value.instance(), value.index())).toList();
     }
 

@@ -89,9 +89,4 @@ final class Entries implements LogFeed.Consumer {
     private boolean admits() {
         return gate == null || gate.admits(time.toEpochMilli());
     }
-
-    @Override
-    public void complete(long next) {
-        // Nothing to record: the reader gets its next position from its LogFeed or LogPages.
-    }
 }

@@ -44,14 +44,8 @@ public final class Erasure {
      * @throws SynodException if no learner answers, or the thread is interrupted
      */
     public Erasure refresh() {
-        try {
-            return new Erasure(calls, calls.ask(state.log(), state.instance()));
-        } catch (Failure e) {
-            throw SynodException.of(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SynodException("interrupted while asking about an erasure", e);
-        }
+        return new Erasure(calls,
+                SynodException.translating("asking about an erasure", () -> calls.ask(state.log(), state.instance())));
     }
 
     /**

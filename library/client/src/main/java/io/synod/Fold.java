@@ -165,10 +165,5 @@ record Fold<S, T>(Supplier<? extends S> initial, @Nullable Supplier<? extends S>
         public void value(long instance, int index, ByteBuffer value) {
             throw new IllegalStateException("a read of a stream has got a value without streams");
         }
-
-        @Override
-        public void complete(long next) {
-            // Pages have no marks of progress.
-        }
     }
 }

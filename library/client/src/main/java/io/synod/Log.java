@@ -447,19 +447,12 @@ public final class Log<T> {
     public StreamPage listStreams(String prefix, @Nullable String after, int limit) {
         ListRequest query = ListRequest.of(prefix, after, limit);
         appender.submitAll();
-        try {
-            StreamListing page = learners.listStreams(query);
-            return new StreamPage(page.streams().stream()
-                    .map(one -> new StreamSummary(one.name(),
-                            new Position(nameOf(page.log()), one.last().instance(), one.last().index()),
-                            Instant.ofEpochMilli(one.millis())))
-                    .toList(), page.next(), page.isComplete());
-        } catch (Failure e) {
-            throw SynodException.of(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SynodException("interrupted while listing streams", e);
-        }
+        StreamListing page = SynodException.translating("listing streams", () -> learners.listStreams(query));
+        return new StreamPage(page.streams().stream()
+                .map(one -> new StreamSummary(one.name(),
+                        new Position(nameOf(page.log()), one.last().instance(), one.last().index()),
+                        Instant.ofEpochMilli(one.millis())))
+                .toList(), page.next(), page.isComplete());
     }
 
     /**
@@ -513,14 +506,8 @@ public final class Log<T> {
 
     /** The Spring Boot starter calls this by reflection, because the answer's type is no API. */
     ErasureList erasuresAfter(long instance, List<String> streams) {
-        try {
-            return new ErasureClient(learners).list(instance, streams);
-        } catch (Failure e) {
-            throw SynodException.of(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SynodException("interrupted while listing erasures", e);
-        }
+        return SynodException.translating("listing erasures",
+                () -> new ErasureClient(learners).list(instance, streams));
     }
 
     static List<String> checkedNames(String... names) {

@@ -1,7 +1,6 @@
 package io.synod;
 
 import io.synod.cluster.TimeGate;
-import io.synod.internal.Failure;
 import io.synod.internal.read.LogPages;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.learner.Learners;
@@ -57,13 +56,12 @@ public final class LogStream<T> {
 
     /** Reads as {@link LogPages} does, from a position or else from the earliest value. */
     ReadResult read(@Nullable Position from, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
-        return ask(into -> pages.read(from == null ? LogId.UNKNOWN : from.logId(),
-                from == null ? ReadStart.Edge.EARLIEST : new ReadStart.At(from.place()), needsWhole, seen, into),
-                entries);
+        return ask(() -> pages.read(from == null ? LogId.UNKNOWN : from.logId(),
+                from == null ? ReadStart.Edge.EARLIEST : new ReadStart.At(from.place()), needsWhole, seen, entries));
     }
 
     ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
-        return ask(into -> pages.readAfter(earlier.log(), earlier.next(), needsWhole, seen, into), entries);
+        return ask(() -> pages.readAfter(earlier.log(), earlier.next(), needsWhole, seen, entries));
     }
 
     /** Reads the streams, and keeps no value. The starter calls this by reflection, since it is no public API. */
@@ -158,7 +156,7 @@ public final class LogStream<T> {
             throw new IllegalArgumentException("count is " + count + "; must be 1 or more");
         }
         Entries entries = new Entries(null, log.hasErased());
-        var unused = ask(into -> pages.readBackwards(() -> count - into.all().size(), into), entries);
+        var unused = ask(() -> pages.readBackwards(() -> count - entries.all().size(), entries));
         return entries.all().stream().map(this::decoded).toList();
     }
 
@@ -166,22 +164,11 @@ public final class LogStream<T> {
         return StreamEntry.decoded(entry, codec);
     }
 
-    private interface Read {
-        ReadResult into(Entries entries) throws InterruptedException;
-    }
-
-    private ReadResult ask(Read read, Entries entries) {
+    private ReadResult ask(SynodException.Call<ReadResult> read) {
         log.submitAll();
-        try {
-            ReadResult end = read.into(entries);
-            log.onRead(end);
-            return end;
-        } catch (Failure e) {
-            throw SynodException.of(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SynodException("interrupted while reading", e);
-        }
+        ReadResult end = SynodException.translating("reading", read);
+        log.onRead(end);
+        return end;
     }
 
     /** Returns a reader that begins at the earliest retained value, and waits for more values at the end of the log. */

@@ -7,7 +7,6 @@ import io.synod.internal.replicate.object.CallResult;
 import io.synod.internal.replicate.object.ObjectCopy;
 import java.lang.reflect.Method;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
@@ -204,21 +203,8 @@ public final class Replicated<T> implements AutoCloseable {
         return object.applied();
     }
 
-    @Nullable
-    String whyFailed() {
-        return object.whyFailed();
-    }
-
-    boolean isClosed() {
-        return object.isClosed();
-    }
-
     ReplicatedObject<T> object() {
         return object;
-    }
-
-    List<String> warnings() {
-        return object.warnings();
     }
 
     /**

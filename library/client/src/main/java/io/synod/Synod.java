@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -161,23 +162,19 @@ public final class Synod implements AutoCloseable {
 
     private synchronized OwnNode values() {
         requireOpen();
-        OwnNode started = values;
-        if (started == null) {
-            started = start(true);
-            values = started;
-            drain = new Drain(started.appender());
+        if (values == null) {
+            values = start(true);
+            drain = new Drain(values.appender());
         }
-        return started;
+        return values;
     }
 
     private synchronized OwnNode commands() {
         requireOpen();
-        OwnNode started = commands;
-        if (started == null) {
-            started = start(false);
-            commands = started;
+        if (commands == null) {
+            commands = start(false);
         }
-        return started;
+        return commands;
     }
 
     /**
@@ -262,7 +259,7 @@ public final class Synod implements AutoCloseable {
     private synchronized void remember(Replicated<?> replicated, Runnable onClose) {
         requireOpen();
         // Forget closed copies, or their state would stay in memory for as long as this connection lives.
-        open.keySet().removeIf(Replicated::isClosed);
+        open.keySet().removeIf(earlier -> earlier.object().isClosed());
         open.put(replicated, onClose);
     }
 
@@ -285,14 +282,8 @@ public final class Synod implements AutoCloseable {
      * permanently. The list has one line for each such copy, with the reason. Closed copies are left out.
      */
     public synchronized List<String> stoppedCopies() {
-        List<String> lines = new ArrayList<>();
-        for (Replicated<?> replicated : open.keySet()) {
-            String why = replicated.whyFailed();
-            if (why != null) {
-                lines.add(why);
-            }
-        }
-        return lines;
+        return open.keySet().stream().flatMap(replicated -> Stream.ofNullable(replicated.object().whyFailed()))
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     /**
@@ -301,7 +292,7 @@ public final class Synod implements AutoCloseable {
      * also reports a callback that has blocked for two seconds, since no other future completes meanwhile.
      */
     public synchronized List<String> copyWarnings() {
-        return Stream.concat(open.keySet().stream().flatMap(replicated -> replicated.warnings().stream()),
+        return Stream.concat(open.keySet().stream().flatMap(replicated -> replicated.object().warnings().stream()),
                 Stream.ofNullable(callbackWatch.warning())).toList();
     }
 

@@ -41,4 +41,25 @@ public class SynodException extends RuntimeException {
             default -> new SynodException(failure.toString(), failure);
         };
     }
+
+    /** A call into the library's inner parts. */
+    interface Call<R> {
+        R run() throws InterruptedException;
+    }
+
+    /**
+     * Runs a call that changes nothing, and throws its failure as an exception of the public API.
+     *
+     * @param doing continues the message "interrupted while"
+     */
+    static <R> R translating(String doing, Call<R> call) {
+        try {
+            return call.run();
+        } catch (Failure e) {
+            throw of(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SynodException("interrupted while " + doing, e);
+        }
+    }
 }

@@ -10,12 +10,8 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class Failure extends RuntimeException {
 
-    private static final long serialVersionUID = 1L;
-
     /** No learner has the part of the log that is needed. */
     public static final class LogGone extends Failure {
-        private static final long serialVersionUID = 1L;
-
         public LogGone(String message) {
             super(message);
         }
@@ -23,8 +19,6 @@ public sealed class Failure extends RuntimeException {
 
     /** The epoch at which this process has run a consumer has ended. */
     public static final class Fenced extends Failure {
-        private static final long serialVersionUID = 1L;
-
         public Fenced(String message) {
             super(message);
         }
@@ -32,8 +26,6 @@ public sealed class Failure extends RuntimeException {
 
     /** The value may be in the log, or may still come into it. */
     public static final class OutcomeUnknown extends Failure {
-        private static final long serialVersionUID = 1L;
-
         public OutcomeUnknown(String message) {
             super(message);
         }
@@ -41,8 +33,6 @@ public sealed class Failure extends RuntimeException {
 
     /** The active version of an object lacks what a call needs, or another version cannot be activated. */
     public static final class NotActive extends Failure {
-
-        private static final long serialVersionUID = 1L;
 
         public NotActive(String message) {
             super(message);
@@ -52,8 +42,6 @@ public sealed class Failure extends RuntimeException {
     /** A command or a query has thrown an {@link Error}, which is the cause. */
     public static final class ErrorThrown extends Failure {
 
-        private static final long serialVersionUID = 1L;
-
         public ErrorThrown(String operation, Throwable error) {
             super(operation + " failed: " + error, error);
         }
@@ -61,8 +49,6 @@ public sealed class Failure extends RuntimeException {
 
     /** A learner has refused a request for a reason that a repetition does not remove. */
     public static sealed class Denied extends Failure {
-        private static final long serialVersionUID = 1L;
-
         public Denied(String message) {
             super(message);
         }
@@ -71,8 +57,6 @@ public sealed class Failure extends RuntimeException {
     /** A learner has refused a call about an erasure. Applications get no subclass for it, as with version 0.4.0. */
     public static final class NotErased extends Denied {
 
-        private static final long serialVersionUID = 1L;
-
         public NotErased(String message) {
             super(message);
         }
@@ -80,7 +64,6 @@ public sealed class Failure extends RuntimeException {
 
     /** The value is certainly not in the log. */
     public static final class Refused extends Failure {
-        private static final long serialVersionUID = 1L;
         private final RefusalReason reason;
 
         public Refused(RefusalReason reason, String message) {

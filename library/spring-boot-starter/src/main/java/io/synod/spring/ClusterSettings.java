@@ -23,24 +23,12 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ClassUtils;
 
 /** Finds the cluster that an application's beans or properties describe. */
-final class ClusterSettings {
+record ClusterSettings(SynodProperties properties, ConnectionProperties connection, @Nullable SynodTokenSupplier tokens,
+        Environment environment) {
 
     private static final Log LOG = LogFactory.getLog(ClusterSettings.class);
     private static final String EMBEDDED = "io.synod.embedded.EmbeddedSynod";
     private static final String DEADLINE = "paxos.client.deadline";
-
-    private final SynodProperties properties;
-    private final ConnectionProperties connection;
-    private final @Nullable SynodTokenSupplier tokens;
-    private final Environment environment;
-
-    ClusterSettings(SynodProperties properties, ConnectionProperties connection, @Nullable SynodTokenSupplier tokens,
-            Environment environment) {
-        this.properties = properties;
-        this.connection = connection;
-        this.tokens = tokens;
-        this.environment = environment;
-    }
 
     /** Connects to the cluster that a bean names, whichever cluster the properties name. */
     Synod connect(SynodConnectionDetails details) {

@@ -36,12 +36,7 @@ final class SynodHealthIndicator extends AbstractHealthIndicator {
     @Override
     protected void doHealthCheck(Health.Builder builder) throws Exception {
         List<String> problems = new ArrayList<>(synod.stoppedCopies());
-        for (HealthPart part : parts.get().toList()) {
-            String problem = part.problem();
-            if (problem != null) {
-                problems.add(problem);
-            }
-        }
+        parts.get().flatMap(part -> Stream.ofNullable(part.problem())).forEach(problems::add);
         List<String> warnings = synod.copyWarnings();
         if (!warnings.isEmpty()) {
             builder.withDetail("warnings", warnings);

@@ -17,13 +17,7 @@ import java.util.function.ToDoubleFunction;
  * {@code synod.member.leader}, {@code synod.member.members}, {@code synod.member.behind} (in instances) and
  * {@code synod.member.problems}.
  */
-final class SynodMetrics implements MeterBinder {
-
-    private final Synod synod;
-
-    SynodMetrics(Synod synod) {
-        this.synod = synod;
-    }
+record SynodMetrics(Synod synod) implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {

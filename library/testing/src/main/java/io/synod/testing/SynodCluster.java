@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
@@ -385,13 +386,8 @@ public final class SynodCluster implements AutoCloseable {
 
     // --- the rest -------------------------------------------------------------------------------------------------
 
-    /** A condition to wait for. If an HTTP call throws during the check, the condition counts as false. */
-    @FunctionalInterface
-    private interface Condition {
-        boolean holds();
-    }
-
-    private static void await(String what, Condition condition) {
+    /** Waits for a condition. If an HTTP call throws during the check, the condition counts as false. */
+    private static void await(String what, BooleanSupplier condition) {
         long deadline = System.nanoTime() + START_MAX.toNanos();
         while (!holds(condition)) {
             if (System.nanoTime() - deadline > 0) {
@@ -401,9 +397,9 @@ public final class SynodCluster implements AutoCloseable {
         }
     }
 
-    private static boolean holds(Condition condition) {
+    private static boolean holds(BooleanSupplier condition) {
         try {
-            return condition.holds();
+            return condition.getAsBoolean();
         } catch (UncheckedIOException | IllegalStateException e) {
             return false;
         }

@@ -9,19 +9,13 @@ import java.util.function.Consumer;
  * Warns when a client has fallen behind the acceptors' trim point and has not caught up from a learner. Its outstanding
  * values then have unknown outcomes long before their deadline, and nothing else would name the cause.
  */
-final class LagWarning implements OutputSink {
+record LagWarning(Consumer<String> warnings) implements OutputSink {
 
     private static final System.Logger logger = System.getLogger(LagWarning.class.getName());
-
-    private final Consumer<String> warnings;
 
     /** Creates a sink that writes its warnings to the system's logger. */
     LagWarning() {
         this(text -> logger.log(System.Logger.Level.WARNING, text));
-    }
-
-    LagWarning(Consumer<String> warnings) {
-        this.warnings = warnings;
     }
 
     @Override

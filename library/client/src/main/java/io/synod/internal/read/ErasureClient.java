@@ -31,18 +31,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Makes erasures and asks about them, at whichever learner serves. Thread-safe. */
-public final class ErasureClient {
+public record ErasureClient(Learners learners) {
 
     /** No instance has so many values, so an erasure up to this index covers its whole instance. */
     private static final int INDEX_MAX = 999_999_999;
 
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-
-    private final Learners learners;
-
-    public ErasureClient(Learners learners) {
-        this.learners = learners;
-    }
 
     /**
      * Erases a stream, and returns once a learner has delivered the erasure.

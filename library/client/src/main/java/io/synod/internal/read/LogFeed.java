@@ -64,7 +64,7 @@ public final class LogFeed implements AutoCloseable {
         /**
          * Says that all values before this instance were given. A learner says so whenever it has sent all that it has.
          */
-        void complete(long next);
+        default void complete(long next) {}
 
         /**
          * Says that the next values were submitted in this session, and are numbered there from {@code firstNumber} on.

@@ -27,8 +27,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a finite part of the log, page by page, from whichever learner has it. Thread-safe. */
-public final class LogPages {
+/**
+ * Reads a finite part of the log, page by page, from whichever learner has it. Thread-safe.
+ *
+ * @param streams names and prefixes; none for all values
+ */
+public record LogPages(Learners learners, List<String> streams) {
 
     /** The calling thread itself waits so long for a page, before other learners may have to be asked too. */
     private static final long QUICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
@@ -38,15 +42,6 @@ public final class LogPages {
     /** What a reader must know of a page. */
     private enum Demand {
         NOTHING, ERASURES, WHOLE
-    }
-
-    private final Learners learners;
-    private final List<String> streams;
-
-    /** @param streams names and prefixes; none for all values */
-    public LogPages(Learners learners, List<String> streams) {
-        this.learners = learners;
-        this.streams = streams;
     }
 
     /**

@@ -22,21 +22,11 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Finds the address at which a member listens from its place in the list, and checks that others can use it. */
-final class OwnAddress {
+record OwnAddress(int id, String members, NameResolver resolver) {
 
     private static final Logger log = Logger.of(OwnAddress.class);
     private static final Duration BETWEEN_LOOKUPS = Duration.ofMillis(250);
     private static final long BETWEEN_WARNINGS_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    private final int id;
-    private final String members;
-    private final NameResolver resolver;
-
-    OwnAddress(int id, String members, NameResolver resolver) {
-        this.id = id;
-        this.members = members;
-        this.resolver = resolver;
-    }
 
     /**
      * Returns the address, as soon as the member's name is known.

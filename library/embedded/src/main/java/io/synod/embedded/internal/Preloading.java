@@ -12,6 +12,7 @@ import io.synod.submission.concurrent.Workers;
 import java.lang.reflect.Field;
 import java.security.SecureRandom;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -45,14 +46,8 @@ final class Preloading implements Runnable {
             // The first random number loads the JDK's security providers.
             new SecureRandom().nextBytes(new byte[1]);
             // The classes follow in the order in which the start needs them.
-            loadWithFields(Learner.class);
-            loadWithFields(Node.class);
-            loadWithFields(LearnerPart.class);
-            loadWithFields(LearnerOutput.class);
-            loadWithFields(LogEntry.class);
-            loadWithFields(Client.class);
-            loadWithFields(Synod.class);
-            loadWithFields(ClientOutput.class);
+            List.of(Learner.class, Node.class, LearnerPart.class, LearnerOutput.class, LogEntry.class, Client.class,
+                    Synod.class, ClientOutput.class).forEach(this::loadWithFields);
         } catch (RuntimeException | LinkageError e) {
             // If the replica needs what has failed here, it meets the same failure and reports it.
         }

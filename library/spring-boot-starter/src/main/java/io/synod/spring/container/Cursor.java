@@ -11,8 +11,6 @@ public interface Cursor extends ConsumerCursor<Position> {
     /** Says that a claim is of no use, and that only another claim can help. */
     final class UselessClaimException extends SynodException {
 
-        private static final long serialVersionUID = 1;
-
         public UselessClaimException(String message) {
             super(message);
         }
@@ -20,8 +18,6 @@ public interface Cursor extends ConsumerCursor<Position> {
 
     /** Ends a claim without a failure. The message continues the sentence "The listener ...". */
     final class HandoverException extends SynodException {
-
-        private static final long serialVersionUID = 1;
 
         public HandoverException(String message) {
             super(message);

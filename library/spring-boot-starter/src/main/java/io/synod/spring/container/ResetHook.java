@@ -67,15 +67,14 @@ public record ResetHook(String consumer, LogStream<byte[]> stream, @Nullable Con
     }
 
     private @Nullable Runnable callFor(ConsumerClaim<byte[]> claim) throws InterruptedException {
-        Consumer<Position> undo = method;
-        if (undo == null) {
+        if (method == null) {
             return null;
         }
         Replay replay = replayFrom(claim.origin());
         if (!claim.awaitHeld()) {
             throw new SynodException("the claim has ended before the reset");
         }
-        return canUndo(replay) ? () -> undo.accept(replay.from()) : null;
+        return canUndo(replay) ? () -> method.accept(replay.from()) : null;
     }
 
     public boolean canUndo(Replay replay) {

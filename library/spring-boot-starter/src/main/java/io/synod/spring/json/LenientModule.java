@@ -26,12 +26,9 @@ final class LenientModule extends SimpleModule {
 
     /** A copy of a mapper is costly, and most codecs never need this one. */
     static Supplier<ObjectMapper> lazyCopyOf(ObjectMapper mapper) {
-        SingletonSupplier<ObjectMapper> copy = SingletonSupplier.of(() -> copyOf(mapper));
+        SingletonSupplier<ObjectMapper> copy =
+                SingletonSupplier.of(() -> mapper.rebuild().addModule(new LenientModule()).build());
         return copy::obtain;
-    }
-
-    private static ObjectMapper copyOf(ObjectMapper mapper) {
-        return mapper.rebuild().addModule(new LenientModule()).build();
     }
 
     @Override

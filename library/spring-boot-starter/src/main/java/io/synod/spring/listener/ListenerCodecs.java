@@ -129,7 +129,7 @@ final class ListenerCodecs {
         }
 
         static Codec<?> codec(ConfigurableListableBeanFactory beans, Class<?> family, ResolvableType event) {
-            JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfAvailable(JsonMapper::new);
+            JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfAvailable(JsonMapper::shared);
             if (isFamily(family)) {
                 return JacksonCodec.events(mapper, family);
             }

@@ -138,12 +138,12 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
     }
 
     private ResetHook hook(LogStream<byte[]> stream) {
-        BeanMethod method = reset;
-        if (method == null) {
+        if (reset == null) {
             return new ResetHook(consumer, stream, null, false);
         }
-        return method.declared().getParameterCount() == 1 ? new ResetHook(consumer, stream, method::invoke, true)
-                : new ResetHook(consumer, stream, unused -> method.invoke(), false);
+        return reset.declared().getParameterCount() == 1
+                ? new ResetHook(consumer, stream, reset::invoke, true)
+                : new ResetHook(consumer, stream, unused -> reset.invoke(), false);
     }
 
     private PositionStore store(Projection projection) {

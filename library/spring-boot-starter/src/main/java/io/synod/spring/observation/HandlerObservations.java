@@ -15,16 +15,10 @@ import org.jspecify.annotations.Nullable;
  * only one parent, so a batch from several appends begins its own trace. Each of those appends then gets a
  * {@code synod.receive} that lasts as long as the call, and names the batch. Thread-safe.
  */
-public final class HandlerObservations {
+public record HandlerObservations(ObservationRegistry registry) {
 
     private static final String PARENT = "traceparent";
     private static final String STATE = "tracestate";
-
-    private final ObservationRegistry registry;
-
-    public HandlerObservations(ObservationRegistry registry) {
-        this.registry = registry;
-    }
 
     /** Runs a handler of entries on the calling thread, and throws what the handler throws. */
     public void observe(String consumer, List<? extends StreamEntry<?>> entries, Runnable handler) {

@@ -94,7 +94,4 @@ final class ActivationWatch implements LogFeed.Consumer {
             case ACTIVATED, REFUSED, UNKNOWN -> outcome = answer;
         }
     }
-
-    @Override
-    public void complete(long next) {}
 }

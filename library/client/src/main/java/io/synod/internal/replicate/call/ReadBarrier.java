@@ -12,31 +12,18 @@ import java.util.function.Supplier;
  * Makes a linearizable query wait until its copy has everything that was delivered before the query. After a recovery
  * the copy may have applied instances of the former log that the new log has not taken over. So an instance alone is
  * not enough: the copy must also be of the log that acceptors answer for. Thread-safe.
+ *
+ * @param points asks acceptors how far the log is
+ * @param later runs a task after {@link #AGAIN_NANOS}
  */
-public final class ReadBarrier {
+public record ReadBarrier(Supplier<CompletableFuture<ReadIndex>> points, CopyProgress progress, LongSupplier nanoTime,
+        Executor later) {
 
     /** Acceptors are asked again after this pause. */
     public static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The copy may take so long to follow into another log. */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(15);
-
-    private final Supplier<CompletableFuture<ReadIndex>> points;
-    private final CopyProgress progress;
-    private final LongSupplier nanoTime;
-    private final Executor later;
-
-    /**
-     * @param points asks acceptors how far the log is
-     * @param later runs a task after {@link #AGAIN_NANOS}
-     */
-    public ReadBarrier(Supplier<CompletableFuture<ReadIndex>> points, CopyProgress progress, LongSupplier nanoTime,
-            Executor later) {
-        this.points = points;
-        this.progress = progress;
-        this.nanoTime = nanoTime;
-        this.later = later;
-    }
 
     /**
      * Returns a future that is completed with the copy's instance when the copy may answer, or fails with a

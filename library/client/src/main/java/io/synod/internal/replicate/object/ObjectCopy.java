@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -126,10 +127,6 @@ public final class ObjectCopy<T> {
         return new BoundVersion(schema, commands, bound, evolution.additions(), evolution.removals());
     }
 
-    private boolean has(Method method) {
-        return operations.containsKey(method);
-    }
-
     public Operation operation(Method method) {
         Operation operation = operations.get(method);
         if (operation == null) {
@@ -157,7 +154,7 @@ public final class ObjectCopy<T> {
                     default -> "replicated " + type.getSimpleName();
                 };
             }
-            return has(method) ? handler.call(method, given) : callDefault(self, method, given);
+            return operations.containsKey(method) ? handler.call(method, given) : callDefault(self, method, given);
         };
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, all));
     }
@@ -182,9 +179,14 @@ public final class ObjectCopy<T> {
         List<Invocation> calls = new ArrayList<>();
         code.accept(proxy((method, arguments) -> {
             calls.add(new Invocation(operation(method), arguments));
-            return Defaults.of(method.getReturnType());
+            return defaultOf(method.getReturnType());
         }));
         return calls;
+    }
+
+    /** Gives the result of a method that was recorded instead of run: zero, false or null. */
+    private static @Nullable Object defaultOf(Class<?> result) {
+        return result.isPrimitive() && result != void.class ? Array.get(Array.newInstance(result, 1), 0) : null;
     }
 
     /**
