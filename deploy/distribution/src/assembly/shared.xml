@@ -7,6 +7,10 @@
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
+    <file>
+      <source>${project.basedir}/help.txt</source>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
   <fileSets>
     <!-- This empty set makes an entry for bin. Without an entry, tar would give the folder the umask of whoever unpacks it. -->

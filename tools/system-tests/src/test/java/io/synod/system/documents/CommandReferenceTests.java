@@ -24,7 +24,7 @@ import picocli.CommandLine;
  */
 class CommandReferenceTests {
 
-    private static final Path HELP = Path.of("../../deploy/distribution/src/main/layout/help.txt");
+    private static final Path HELP = Path.of("../../deploy/distribution/help.txt");
     private static final Duration SOON = Duration.ofSeconds(30);
 
     @Test

@@ -58,7 +58,7 @@ class LauncherScriptTests {
     void makeCheckout() throws IOException {
         Path root = Files.createDirectories(temporary.resolve("my synod"));
         Files.copy(Path.of("../..", "synod"), root.resolve("synod"));
-        String help = "deploy/distribution/src/main/layout/help.txt";
+        String help = "deploy/distribution/help.txt";
         Files.createDirectories(root.resolve(help).getParent());
         Files.copy(Path.of("../..", help), root.resolve(help));
         write(root.resolve("pom.xml"), "", false);
