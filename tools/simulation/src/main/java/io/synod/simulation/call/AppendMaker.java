@@ -70,7 +70,7 @@ public final class AppendMaker {
             prepared = made;
             return earlier == null ? next() : earlier;
         }
-        Writes.Append before = lastKeyed.get(random.between(0, lastKeyed.size() - 1));
+        Writes.Append before = random.oneOf(lastKeyed);
         if (random.chance(0.15)) {
             return newAppend(before.key());
         }

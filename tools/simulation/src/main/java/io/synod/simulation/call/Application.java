@@ -10,7 +10,7 @@ public interface Application {
     void started();
 
     /** The host has crashed or stopped. No timer and no callback of that life runs any more. */
-    void down();
+    default void down() {}
 
     /** The client hands out something, in a round of its host. */
     default void output(Output output) {}
@@ -19,11 +19,12 @@ public interface Application {
     default void heal() {}
 
     /** The program begins no further calls. */
-    void rest();
+    default void rest() {}
 
     /** Says which calls still wait for an answer that the healed cluster owes them; null if none does. */
-    @Nullable
-    String openCalls();
+    default @Nullable String openCalls() {
+        return null;
+    }
 
     /** The run has ended, and its history is about to be judged. */
     default void finish() {}

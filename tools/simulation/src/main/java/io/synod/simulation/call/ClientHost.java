@@ -11,6 +11,7 @@ import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.reference.LogMirror;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
+import io.synod.simulation.world.Phase;
 import io.synod.submission.Producer;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +25,11 @@ public final class ClientHost {
     /**
      * What all clients' hosts of a run share.
      *
+     * @param busy lasts until users rest
      * @param deadlineNanos for how long the conditions of a refused append are brought up to date
      * @param connections null unless applications write by URL
      */
-    public record Shared(EventQueue events, History history, LogMirror log, LearnerRequests learners,
+    public record Shared(EventQueue events, Phase busy, History history, LogMirror log, LearnerRequests learners,
             CallMachines machines, long deadlineNanos, UrlConnection.@Nullable Shared connections) {}
 
     private final Host host;
@@ -109,6 +111,21 @@ public final class ClientHost {
         shared.events.after(nanos, () -> {
             if (ends == life && host.isUp()) {
                 host.execute((_, _) -> task.run());
+            }
+        });
+    }
+
+    /** Returns whether users have come to rest. */
+    public boolean isResting() {
+        return shared.busy.isOver();
+    }
+
+    /** Runs a task at random moments of the present life, until users rest. */
+    public void repeat(long nanosMean, SeededRandom moments, Runnable task) {
+        after(1 + moments.exponential(nanosMean), () -> {
+            if (!isResting()) {
+                task.run();
+                repeat(nanosMean, moments, task);
             }
         });
     }

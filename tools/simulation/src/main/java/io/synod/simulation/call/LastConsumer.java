@@ -3,13 +3,10 @@ package io.synod.simulation.call;
 import io.synod.model.Write;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
-import io.synod.protocol.stream.AtomicAppend;
-import io.synod.protocol.stream.Labels;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.learner.HostedLearner;
 import io.synod.simulation.random.SeededRandom;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,12 +88,8 @@ public final class LastConsumer {
     }
 
     private void appendInput() {
-        String id = writes.newId();
         String stream = consumer.inputs().streams().getFirst().replace("*", "");
-        AtomicAppend.Value value = new AtomicAppend.Value(new Labels(List.of(stream), Map.of()), Payload.of(id, 0));
         writes.append(host.calls(), "the last writer at " + host.host(),
-                new Writes.Append(AtomicAppend.of(false, List.of(value), List.of(), List.of()), null, LogId.UNKNOWN,
-                        new Write(List.of(Write.Value.of(id, stream)), List.of(), null, null)),
-                _ -> {});
+                writes.withValue(stream, List.of(), LogId.UNKNOWN), _ -> {});
     }
 }

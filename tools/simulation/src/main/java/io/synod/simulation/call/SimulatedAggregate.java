@@ -60,7 +60,6 @@ public final class SimulatedAggregate implements Application {
     private final Map<String, Kept> streams = new HashMap<>();
     private final List<SimulatedCommand> open = new ArrayList<>();
     private long mark = AtomicAppend.NO_MARK;
-    private boolean isResting;
 
     /** @param counts takes how often each kind of thing has happened */
     public SimulatedAggregate(ClientHost host, EventQueue events, Reads reads, Writes writes, Map<String, Long> counts,
@@ -77,13 +76,10 @@ public final class SimulatedAggregate implements Application {
 
     @Override
     public void started() {
-        host.after(1 + random.exponential(intervalNanosMean), () -> {
-            if (!isResting) {
-                String stream = "account-" + events.nowNanos() / GENERATION_NANOS + "-" + random.pick(0, 0, 0, 1, 2);
-                for (int left = random.pick(1, 1, 3, 6); left > 0; left--) {
-                    host.after(random.logBetween(100_000, BURST_NANOS_MAX), () -> call(stream));
-                }
-                started();
+        host.repeat(intervalNanosMean, random, () -> {
+            String stream = "account-" + events.nowNanos() / GENERATION_NANOS + "-" + random.pick(0, 0, 0, 1, 2);
+            for (int left = random.pick(1, 1, 3, 6); left > 0; left--) {
+                host.after(random.logBetween(100_000, BURST_NANOS_MAX), () -> call(stream));
             }
         });
     }
@@ -93,7 +89,7 @@ public final class SimulatedAggregate implements Application {
             // The library may drop a machine while commands use it.
             streams.remove(stream);
         }
-        if (!isResting && open.size() < OPEN_MAX) {
+        if (!host.isResting() && open.size() < OPEN_MAX) {
             SimulatedCommand command = new SimulatedCommand(this,
                     streams.computeIfAbsent(stream, _ -> new Kept(stream, hasRequests && random.chance(0.7))));
             open.add(command);
@@ -124,9 +120,7 @@ public final class SimulatedAggregate implements Application {
 
     /** Reads at any learner. */
     void read(String stream, @Nullable Position from, boolean isLinearizable, Consumer<Answer<Reads.Page>> then) {
-        List<Integer> learners = host.learners();
-        int learner = learners.get(random.between(0, learners.size() - 1));
-        reads.read(host, learner, Selection.of(stream), from, isLinearizable, answer -> {
+        reads.read(host, random.oneOf(host.learners()), Selection.of(stream), from, isLinearizable, answer -> {
             mark = answer instanceof Answer.Ok<Reads.Page>(Reads.Page page) ? page.mark() : mark;
             then.accept(answer);
         });
@@ -137,15 +131,6 @@ public final class SimulatedAggregate implements Application {
         streams.clear();
         open.clear();
         mark = AtomicAppend.NO_MARK;
-    }
-
-    @Override
-    public void rest() {
-        isResting = true;
-    }
-
-    boolean isResting() {
-        return isResting;
     }
 
     /** The cluster may owe no outcome of an append. Every command that waits for none must end. */

@@ -205,7 +205,7 @@ final class SimulatedCommand {
 
     private void decide(AggregateMachine.Decide<List<String>> on) {
         refuseAttempt();
-        Write made = kind == Kind.DECLINING || aggregate.isResting() ? null
+        Write made = kind == Kind.DECLINING || host.isResting() ? null
                 : kind == Kind.REPEATING ? aggregate.keyed.get(kept.stream) : newWrite();
         List<String> ids = made == null ? List.of() : made.values().stream()
                 .filter(value -> value.streams().contains(kept.stream)).map(Write.Value::id).toList();

@@ -26,7 +26,6 @@ public final class StreamReader implements Application {
     private final SeededRandom random;
     private final long intervalNanosMean;
     private final Map<Selection, Position> positions = new HashMap<>();
-    private boolean resting;
 
     public StreamReader(ClientHost host, Reads reads, SeededRandom random) {
         this.host = host;
@@ -37,22 +36,12 @@ public final class StreamReader implements Application {
 
     @Override
     public void started() {
-        readLater();
-    }
-
-    private void readLater() {
-        host.after(1 + random.exponential(intervalNanosMean), () -> {
-            if (!resting) {
-                read();
-                readLater();
-            }
-        });
+        host.repeat(intervalNanosMean, random, this::read);
     }
 
     private void read() {
-        Selection selection = SELECTIONS.get(random.between(0, SELECTIONS.size() - 1));
-        List<Integer> learners = host.learners();
-        reads.read(host, learners.get(random.between(0, learners.size() - 1)), selection, positions.get(selection),
+        Selection selection = random.oneOf(SELECTIONS);
+        reads.read(host, random.oneOf(host.learners()), selection, positions.get(selection),
                 random.nextBoolean(), answer -> {
                     if (answer instanceof Answer.Ok<Reads.Page>(Reads.Page page)) {
                         positions.put(selection, new Position(page.log(), page.next()));
@@ -61,14 +50,6 @@ public final class StreamReader implements Application {
                         positions.remove(selection);
                     }
                 });
-    }
-
-    @Override
-    public void down() {}
-
-    @Override
-    public void rest() {
-        resting = true;
     }
 
     /** Returns null, because each read ends at its timeout. */

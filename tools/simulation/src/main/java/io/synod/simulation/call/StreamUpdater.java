@@ -45,7 +45,6 @@ public final class StreamUpdater implements Application {
     /** Where the history begins. */
     private LogPosition first = LogPosition.NOWHERE;
     private long mark = AtomicAppend.NO_MARK;
-    private boolean resting;
 
     public StreamUpdater(ClientHost host, History history, Reads reads, Writes writes, SeededRandom random) {
         this.host = host;
@@ -65,7 +64,7 @@ public final class StreamUpdater implements Application {
 
     private void updateLater(UpdateMachine.@Nullable Known<Reads.Entry> left) {
         host.after(1 + random.exponential(intervalNanosMean), () -> {
-            if (!resting) {
+            if (!host.isResting()) {
                 Update update = new Update(waiting.isEmpty() ? call() : waiting.remove(), left);
                 update.take(update.machine.begin());
             }
@@ -77,14 +76,6 @@ public final class StreamUpdater implements Application {
 
     private Call call() {
         return new Call(history.read(toString(), Selection.of(stream)), host.nowNanos());
-    }
-
-    @Override
-    public void down() {}
-
-    @Override
-    public void rest() {
-        resting = true;
     }
 
     /** Returns null, because each step ends at its timeout, and none follows once the users rest. */
@@ -117,9 +108,8 @@ public final class StreamUpdater implements Application {
         }
 
         private void read(UpdateMachine.Read read) {
-            List<Integer> learners = host.learners();
             ReadResult after = read.after();
-            reads.read(host, learners.get(random.between(0, learners.size() - 1)), Selection.of(stream),
+            reads.read(host, random.oneOf(host.learners()), Selection.of(stream),
                     after == null ? null : new Position(after.log(), after.next()), read.isLinearizable(), answer -> {
                         if (answer instanceof Answer.Ok<Reads.Page>(Reads.Page page) && page.log().isKnown()) {
                             first = after == null ? page.from() : first;
@@ -136,7 +126,7 @@ public final class StreamUpdater implements Application {
         }
 
         private void decide(UpdateMachine.Known<Reads.Entry> known, boolean isConfirmation) {
-            if (resting || isConfirmation || random.nextBoolean()) {
+            if (host.isResting() || isConfirmation || random.nextBoolean()) {
                 UpdateMachine.Step step = machine.onUnwritten();
                 if (step instanceof UpdateMachine.End) {
                     end(known, known.end().next());

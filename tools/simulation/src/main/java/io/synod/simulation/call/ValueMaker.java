@@ -36,8 +36,7 @@ public final class ValueMaker {
      * @param streams the streams of a new value; if there are none, the value that is returned has none either
      */
     public Writes.Value nextKeyed(int length, List<String> streams) {
-        Writes.Value before = lastKeyed.isEmpty() || random.chance(0.4) ? null
-                : lastKeyed.get(random.between(0, lastKeyed.size() - 1));
+        Writes.Value before = lastKeyed.isEmpty() || random.chance(0.4) ? null : random.oneOf(lastKeyed);
         if (before != null && random.chance(0.8)
                 && (!streams.isEmpty() || before.write().values().getFirst().streams().isEmpty())) {
             return before;

@@ -8,6 +8,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Labels;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.reference.LogMirror;
 import io.synod.simulation.world.ClusterListener;
@@ -81,6 +82,14 @@ public final class Writes implements ClusterListener {
                 then.accept(outcome.further(i));
             }
         });
+    }
+
+    /** Returns an append of some moves and one new value. */
+    public Append withValue(String stream, List<AtomicAppend.Move> moves, LogId log) {
+        String id = newId();
+        AtomicAppend.Value value = new AtomicAppend.Value(new Labels(List.of(stream), Map.of()), Payload.of(id, 0));
+        return new Append(AtomicAppend.of(false, List.of(value), moves, List.of()), null, log,
+                Write.of(Write.Value.of(id, stream)));
     }
 
     /** Submits an append. */

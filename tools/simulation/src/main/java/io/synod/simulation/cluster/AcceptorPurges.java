@@ -4,15 +4,14 @@ import io.synod.acceptor.PurgeDue;
 import io.synod.node.acceptor.Purges;
 import io.synod.node.acceptor.storage.AcceptorRecords;
 import io.synod.role.Output;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.node.AcceptorStores;
 import io.synod.simulation.process.HostLoop;
 import io.synod.simulation.process.Life;
 import io.synod.simulation.process.SimulatedScheduler;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
-import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
-import io.synod.simulation.world.Trace;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,26 +26,18 @@ final class AcceptorPurges implements ClusterListener {
     private static final long PURGE_NANOS_MAX = 2_000_000_000;
     private static final double FAILS = 0.1;
 
-    private final EventQueue events;
+    private final Surroundings around;
     private final SeededRandom random;
     private final Cluster cluster;
     private final AcceptorStores stores;
-    private final Trace trace;
     /** An acceptor that has asked for a purge, and what carries out the purges of its life. */
     private final Map<Host, Running> running = new HashMap<>();
-    private boolean isHealed;
 
-    AcceptorPurges(EventQueue events, SeededRandom random, Cluster cluster, AcceptorStores stores, Trace trace) {
-        this.events = events;
+    AcceptorPurges(Surroundings around, SeededRandom random, Cluster cluster, AcceptorStores stores) {
+        this.around = around;
         this.random = random;
         this.cluster = cluster;
         this.stores = stores;
-        this.trace = trace;
-    }
-
-    @Override
-    public void heal() {
-        isHealed = true;
     }
 
     @Override
@@ -58,18 +49,18 @@ final class AcceptorPurges implements ClusterListener {
     }
 
     private Running start(Host host) {
-        Life life = new Life(events, host);
-        SimulatedScheduler scheduler =
-                new SimulatedScheduler(events, life, random.fork(host + " life " + host.starts()), trace);
+        Life life = new Life(around.events(), host);
+        SeededRandom own = random.fork(host + " life " + host.starts());
+        SimulatedScheduler scheduler = new SimulatedScheduler(around.events(), life, own, around.trace());
         AcceptorRecords records = stores.records(host.id());
         Purges.Store store = trimPoint -> {
             scheduler.block(random.logBetween(PURGE_NANOS_MIN, PURGE_NANOS_MAX));
-            if (!isHealed && random.chance(FAILS)) {
+            if (!around.faulty().isOver() && random.chance(FAILS)) {
                 throw new IOException("a simulated purge fails");
             }
             records.purge(trimPoint);
         };
         return new Running(life, new Purges(Objects.requireNonNull(cluster.rolesOf(host).acceptor()), store,
-                new HostLoop(events, life, scheduler, () -> {}), scheduler));
+                new HostLoop(around.events(), life, scheduler, () -> {}), scheduler));
     }
 }

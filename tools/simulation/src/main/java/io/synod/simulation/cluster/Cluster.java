@@ -34,7 +34,7 @@ import io.synod.simulation.fault.HistoryNemesis;
 import io.synod.simulation.fault.Misconfigurations;
 import io.synod.simulation.fault.Nemesis;
 import io.synod.simulation.fault.StoreNemesis;
-import io.synod.simulation.learner.Removals;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.node.AcceptorStores;
 import io.synod.simulation.node.BoundsCheck;
 import io.synod.simulation.node.HostedRoles;
@@ -115,6 +115,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
     private final Readers readers;
     private final FollowedLog followed;
     private final LearnerStores learnerStores;
+    private final Surroundings around;
     private final @Nullable KeyRotation keys;
     private final TrafficCheck traffic;
     private final LivenessCheck liveness;
@@ -154,58 +155,52 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         }
         this.learnerStores = new LearnerStores(options, roles, events, random.fork("learner-stores"), checker, checks,
                 faults, trace, this::connects);
+        this.around = learnerStores.surroundings();
         this.acceptorStores =
                 new AcceptorStores(checker, faults, layout.acceptors(), options.members().spares(),
                         options.faults().forgetfulMax());
-        this.workload = new Workload(options, roles, this, events, random.fork("workload"), checks, faults, trace);
+        this.workload = new Workload(around, roles, this, random.fork("workload"));
         for (NodeType type : NodeType.values()) {
             for (int id = 0; id < hostsOf(type); id++) {
                 addHost(type, id);
             }
         }
-        workload.addPrograms(roles, checks, faults, trace, random.fork("programs"));
+        workload.addPrograms(roles, random.fork("programs"));
         listeners.add(learnerStores.uploads(hosts));
         listeners.add(learnerStores.backups());
-        listeners.add(learnerStores.retention());
+        listeners.add(around.retentionCheck());
         listeners.add(learnerStores.skips());
         this.keys = settings.sealed() ? new KeyRotation(events, random.fork("keys"), machines) : null;
         this.traffic = new TrafficCheck(clusterId, hosts.size(), checker, trace, keys);
         this.network = new VirtualNetwork(
                 events, options.network(), random.fork("network"), hosts.size(), faults, this::arrive);
-        this.nemesis =
-                new Nemesis(events, options.faults(), random.fork("nemesis"), network, faults, trace, this);
-        this.storeNemesis = new StoreNemesis(events, options.learnerFaults(), random.fork("store-nemesis"), faults,
-                trace, this, learnerStores, checker);
+        this.nemesis = new Nemesis(around, random.fork("nemesis"), network, this);
+        this.storeNemesis = new StoreNemesis(around, random.fork("store-nemesis"), this, learnerStores);
         this.followed = new FollowedLog(settings.clients(), checker, checks);
         this.bounds = new BoundsCheck(roleFactory, checks, hosts.size());
         this.operator = new Operator(
                 events, random.fork("operator"), options.faults().rejoinNanosMean(), hostedRoles, this);
-        this.excluder = new Excluder(events, random.fork("excluder"), settings, hostedRoles, this, checker);
-        this.readers = new Readers(events, random.fork("readers"), options.load().readNanosMean(), learners,
+        this.excluder = new Excluder(around, random.fork("excluder"), hostedRoles, this);
+        this.readers = new Readers(around.busy(), random.fork("readers"), options.load().readNanosMean(), learners,
                 hosts, hostedRoles, checker.log().decided(), checks);
-        Hangs hangs = new Hangs(events, random.fork("hangs"), options, this, faults, trace);
+        Hangs hangs = new Hangs(around, random.fork("hangs"), this);
         Survivors survivors = new Survivors(events, this);
         this.liveness =
                 new LivenessCheck(settings, checker, workload.users(), readers, hosts, hostedRoles, acceptorStores,
                         learnerStores, operator.isActive(), this::isGone, hangs, survivors);
-        this.misconfigurations =
-                new Misconfigurations(events, random.fork("mistakes"), options.members().mistakeShare(), this, faults);
-        this.members = new MembersOperator(events, random.fork("members"), options.members(), this, hostedRoles,
-                misconfigurations, faults, trace);
-        this.upgrade = new Upgrade(events, random.fork("upgrade"), options.members(), this, members, misconfigurations,
-                faults);
-        this.formerMembers =
-                new FormerMemberFaults(events, random.fork("former"), this, acceptorStores, faults.formerLogs, trace);
-        this.recoveries = new Recoveries(events, random.fork("recoveries"), options, this, hangs, faults);
-        this.handOvers = new HandOvers(events, random.fork("hand-overs"), options, this, faults, trace);
-        this.erasures = new ErasureOperator(events, random.fork("erasures"), options.load().erasureNanosMean(), this,
-                checks, faults.commands);
+        this.misconfigurations = new Misconfigurations(around, random.fork("mistakes"), this);
+        this.members = new MembersOperator(around, random.fork("members"), this, hostedRoles, misconfigurations);
+        this.upgrade = new Upgrade(around, random.fork("upgrade"), this, members, misconfigurations);
+        this.formerMembers = new FormerMemberFaults(around, random.fork("former"), this, acceptorStores);
+        this.recoveries = new Recoveries(around, random.fork("recoveries"), this, hangs);
+        this.handOvers = new HandOvers(around, random.fork("hand-overs"), this);
+        this.erasures = new ErasureOperator(around, random.fork("erasures"), this);
         this.completion =
                 new CompletionCheck(this, acceptorStores, !options.cluster().learnerMemory(), checks, faults.erasures);
         listeners.addAll(List.of(handOvers, hangs, recoveries, survivors, formerMembers, completion, erasures,
                 new LossOperator(this, random.fork("losses")),
                 new HistoryNemesis(this, learnerStores, random.fork("history")),
-                new AcceptorPurges(events, random.fork("purges"), this, acceptorStores, trace)));
+                new AcceptorPurges(around, random.fork("purges"), this, acceptorStores)));
     }
 
     /** How many hosts of a type there are, members or not. */
@@ -245,10 +240,10 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
     }
 
     /** Returns a client's host that is not on the cluster's network. Its index is that of no host of the cluster. */
-    Host newOutsideHost(SeededRandom own, Host.Environment around, HostObserver observer) {
+    Host newOutsideHost(SeededRandom own, Host.Environment environment, HostObserver observer) {
         return new Host(hosts.size(), NodeType.CLIENT, 0, events,
                 new VirtualDisk(events, options.disk(), own.fork("disk"), faults, true), new HostClock(0, 0), 0, own,
-                faults, around, observer);
+                faults, environment, observer);
     }
 
     /** Adds a listener. Call this before {@link #start}. */
@@ -433,7 +428,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         trace.record(host + " crashes" + (wipe ? " and loses its store" : ""));
         faults.crashes++;
         host.crash();
-        if (isLearner(host)) {
+        if (host.isLearner()) {
             learnerStores.crashed(host.id());
         }
         afterDown(host, wipe, downNanos);
@@ -462,7 +457,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         trace.record(host + " stops");
         faults.crashes++;
         host.stop();
-        if (isLearner(host)) {
+        if (host.isLearner()) {
             learnerStores.stopped(host.id());
         }
         afterDown(host, false, downNanos);
@@ -472,7 +467,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
     public void empty(Host host, long before) {
         if (host.isUp()) {
             trace.record(host + " is emptied");
-            if (isLearner(host) && checker.delivered(host.id()) > 0 && !checker.isLeftBehind(host.id())) {
+            if (host.isLearner() && checker.delivered(host.id()) > 0 && !checker.isLeftBehind(host.id())) {
                 checker.learnerLeft(host.id(), before);
             }
             if (host.isHung()) {
@@ -484,18 +479,13 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         }
     }
 
-    @Override
-    public Removals removals() {
-        return new Removals(learnerStores.surroundings());
-    }
-
     private void afterDown(Host host, boolean wipe, long downNanos) {
         if (host.type().hosts(RoleType.ACCEPTOR) && (wipe || host.disk().isMemory() || host.hasCommitFailed())) {
             acceptorStores.wipe(host.id());
             configureAnew(host);
         }
         // A learner that a recovery has left out must never start with its data again.
-        if (isLearner(host) && (wipe || checker.isLeftBehind(host.id()))) {
+        if (host.isLearner() && (wipe || checker.isLeftBehind(host.id()))) {
             learnerStores.wipe(host.id());
             configureAnew(host);
         }
@@ -518,7 +508,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
     /** A former member runs on the twin of a host from now on, and has taken the host's stores with it. */
     void handedOver(Host host, Host twin) {
         machines.set(host.index(), twin);
-        if (isLearner(host)) {
+        if (host.isLearner()) {
             learnerStores.crashed(host.id());
             learnerStores.wipe(host.id());
         }
@@ -544,7 +534,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         acceptorStores.emptyAll(log.founders().acceptorIds());
         learnerStores.continueWith(next);
         checker.continueAfter(next.instance(), log.founders(), roleFactory.quorumsOf(log.founders()),
-                id -> hosts.stream().anyMatch(host -> isLearner(host) && host.id() == id && host.isUp()));
+                id -> hosts.stream().anyMatch(host -> host.isLearner() && host.id() == id && host.isUp()));
         roleFactory.continueWith(next, log.level(), log.founders());
         listeners.forEach(listener -> listener.logEnded(next));
         members.startAnew();
@@ -570,7 +560,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
     @Override
     public void damage(Host host) {
         Learner learner = hostedRoles.get(host.index()).learner();
-        boolean stops = !(host.type().hosts(RoleType.ACCEPTOR) && host.disk().isMemory());
+        boolean stops = !host.isForgetful();
         if (learner != null && stops) {
             learnerStores.damage(host.id(), instance -> {
                 trace.record("a bit flips at " + host + " in instance " + instance);
@@ -581,12 +571,9 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
 
     /** Ends all faults and starts what is down. */
     public void heal() {
-        nemesis.rest();
+        around.faulty().end();
         storeNemesis.rest();
-        excluder.rest();
-        members.rest();
-        upgrade.rest();
-        misconfigurations.rest();
+        misconfigurations.correctAll();
         network.heal();
         learnerStores.heal();
         listeners.forEach(ClusterListener::heal);
@@ -594,7 +581,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
             if (host.isUp() && host.hasCommitFailed()) {
                 crash(host, true, 0);
             }
-            if (isLearner(host) && !learnerStores.isWell(host.id())) {
+            if (host.isLearner() && !learnerStores.isWell(host.id())) {
                 replaceLearnerStore(host);
             }
             host.heal();
@@ -614,6 +601,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
     }
 
     public void restUsers() {
+        around.busy().end();
         readers.rest();
         listeners.forEach(ClusterListener::restUsers);
     }
@@ -785,7 +773,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
     @Override
     public void down(Host host) {
         hostedRoles.set(host.index(), HostedRoles.NONE);
-        if (isLearner(host)) {
+        if (host.isLearner()) {
             readers.down(host.id());
         }
         listeners.forEach(listener -> listener.hostDown(host));
@@ -799,7 +787,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
             if (client != null) {
                 followed.output(host.id(), output, client.logId());
             }
-        } else if (isLearner(host) && output instanceof LearnerOutput fromLearner) {
+        } else if (host.isLearner() && output instanceof LearnerOutput fromLearner) {
             checker.output(host.id(), output);
             if (output instanceof ReadIndex readIndex) {
                 readers.served(host.id(), readIndex);
@@ -809,10 +797,6 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         listeners.forEach(listener -> listener.output(host, output));
     }
 
-    static boolean isLearner(Host host) {
-        return host.type().hosts(RoleType.LEARNER) && host.type() != NodeType.CLIENT;
-    }
-
     @Override
     public void roundEnded(Host host) {
         Throwable failure = host.node().failure();
@@ -820,10 +804,10 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
             throw found;
         }
         if (failure != null && !(failure instanceof IncompatibleNodeException
-                && (misconfigurations.excuses(host) || (isLearner(host) && checker.isLeftBehind(host.id()))))) {
+                && (misconfigurations.excuses(host) || (host.isLearner() && checker.isLeftBehind(host.id()))))) {
             throw RunFailure.crash(host.toString(), failure);
         }
-        if (failure != null && isLearner(host)) {
+        if (failure != null && host.isLearner()) {
             learnerStores.nodeFailed(host.id(), failure);
         }
         bounds.roundEnded(host);

@@ -151,7 +151,7 @@ public final class CompletionCheck implements ClusterListener {
     /** Searches all that the learners hold once more, at the end of the run. */
     public void checkEnd() {
         for (Host host : cluster.hosts()) {
-            long through = Cluster.isLearner(host) ? erasedBytes.forbiddenThrough(host.id()) : 0;
+            long through = host.isLearner() ? erasedBytes.forbiddenThrough(host.id()) : 0;
             if (through > 0) {
                 cluster.learnerStores().checkErased(host.id(), through);
             }

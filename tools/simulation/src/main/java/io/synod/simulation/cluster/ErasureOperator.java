@@ -15,11 +15,11 @@ import io.synod.role.Output;
 import io.synod.simulation.call.Position;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.learner.HostedLearner;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.reference.DecidedLog;
 import io.synod.simulation.reference.ErasedForms;
 import io.synod.simulation.world.ClusterListener;
-import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,15 +40,15 @@ final class ErasureOperator implements ClusterListener {
     /** The learner's service has the lower numbers, for the erasures that it inherits. */
     private static final long FIRST_REQUEST = 1L << 40;
 
-    private final EventQueue events;
+    private final Surroundings around;
     private final SeededRandom random;
     /** Draws the erasures that end right before or right after the last value of their stream. */
     private final SeededRandom edges;
     private final SeededRandom kills;
+    /** The mean time between two erasures, or bursts of them; 0 if there are none. */
     private final long nanosMean;
     private final Cluster cluster;
     private final Checks checks;
-    private final Map<String, Long> counts;
     /** In the order of the requests. */
     private final List<ErasureCall> calls = new ArrayList<>();
     private final Set<LogEntry.Erasure> asked = new HashSet<>();
@@ -61,19 +61,15 @@ final class ErasureOperator implements ClusterListener {
     /** A later erasure purges all that came before it, so some runs must go on long after their last erasure. */
     private int burstsLeft;
     private boolean isHealed;
-    private boolean isResting;
 
-    /** @param nanosMean the mean time between two erasures, or bursts of them; 0 if there are none */
-    ErasureOperator(EventQueue events, SeededRandom random, long nanosMean, Cluster cluster, Checks checks,
-            Map<String, Long> counts) {
-        this.counts = counts;
-        this.events = events;
+    ErasureOperator(Surroundings around, SeededRandom random, Cluster cluster) {
+        this.around = around;
         this.random = random;
         this.edges = random.fork("edges");
         this.kills = random.fork("kills");
-        this.nanosMean = nanosMean;
+        this.nanosMean = around.options().load().erasureNanosMean();
         this.cluster = cluster;
-        this.checks = checks;
+        this.checks = around.checks();
         this.lostShare = nanosMean == 0 ? 0 : random.pick(0.0, 0.1, 0.3);
         this.burstsLeft = random.fork("bursts").pick(2, 5, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
@@ -81,8 +77,8 @@ final class ErasureOperator implements ClusterListener {
     @Override
     public void start() {
         if (nanosMean > 0) {
-            events.after(1 + random.exponential(nanosMean), () -> {
-                if (!isResting && burstsLeft-- > 0) {
+            around.busy().after(1 + random.exponential(nanosMean), () -> {
+                if (burstsLeft-- > 0) {
                     for (int left = random.pick(1, 1, 2, 6); left > 0; left--) {
                         erase();
                     }
@@ -113,17 +109,12 @@ final class ErasureOperator implements ClusterListener {
         isHealed = true;
     }
 
-    @Override
-    public void restUsers() {
-        isResting = true;
-    }
-
     private void erase() {
         List<HostedLearner> running = cluster.learnerStores().http().running();
         if (running.isEmpty()) {
             return;
         }
-        HostedLearner service = running.get(random.between(0, running.size() - 1));
+        HostedLearner service = random.oneOf(running);
         Learner learner = service.learner();
         service.host().execute((nowNanos, effects) -> {
             if (learner.delivered() > 0) {
@@ -158,7 +149,7 @@ final class ErasureOperator implements ClusterListener {
         for (long instance = Math.min(log.watermark(), before(log.watermark())); instance >= 1; instance--) {
             List<ErasedForms.Copy> copies = ErasedForms.copiesIn(log.decided(instance));
             if (!copies.isEmpty()) {
-                return copies.get(random.between(0, copies.size() - 1)).streams().getLast();
+                return random.oneOf(copies).streams().getLast();
             }
         }
         return "s1";
@@ -178,7 +169,7 @@ final class ErasureOperator implements ClusterListener {
                 case NOT_UPGRADED, OVERLOADED -> call.refused();
                 case UNKNOWN -> {}
             }
-        } else if (output instanceof Delivered delivered && Cluster.isLearner(host)
+        } else if (output instanceof Delivered delivered && host.isLearner()
                 && !cluster.checker().isLeftBehind(host.id())) {
             delivered.runs().stream().filter(run -> nanosMean > 0 && run.body().offsetIn(delivered.batch()) < 0)
                     .forEach(run -> waited.addAll(ErasedForms.copiesIn(run)));
@@ -188,7 +179,7 @@ final class ErasureOperator implements ClusterListener {
                         delivered.instance(), erasure);
                 made.add(erasure);
                 if (host.equals(askers.remove(erasure)) && isMarkBefore(delivered.instance()) && kills.chance(0.2)) {
-                    events.after(kills.between(0, KILL_NANOS_MAX), () -> kill(host));
+                    around.events().after(kills.between(0, KILL_NANOS_MAX), () -> kill(host));
                 }
             }
         }
@@ -202,7 +193,7 @@ final class ErasureOperator implements ClusterListener {
     /** Kills a learner between its erasure and the move of the mark, which is then left to the others (rule E13). */
     private void kill(Host host) {
         if (!isHealed && host.isUp()) {
-            counts.merge("killed in an erasure", 1L, Long::sum);
+            around.faults().commands.merge("killed in an erasure", 1L, Long::sum);
             cluster.crash(host, false, kills.logBetween(KILL_NANOS_MAX, DEADLINE_NANOS));
         }
     }

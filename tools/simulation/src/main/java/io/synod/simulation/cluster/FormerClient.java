@@ -7,7 +7,6 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.role.Output;
-import io.synod.role.Write;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.simulation.check.FormerLogCheck;
 import io.synod.simulation.failure.RunFailure;
@@ -18,7 +17,6 @@ import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
 import io.synod.simulation.world.HostObserver;
 import io.synod.simulation.world.Packet;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -118,27 +116,4 @@ final class FormerClient implements HostObserver, Host.Environment {
             throw failure instanceof RunFailure found ? found : RunFailure.crash("a client of a former log", failure);
         }
     }
-
-    @Override
-    public boolean mayFail(Host from) {
-        return false;
-    }
-
-    @Override
-    public void committing(Host from, long nanos) {}
-
-    @Override
-    public void sent(Host from, NodeId to, ByteBuffer datagram) {}
-
-    @Override
-    public void received(Host from, Packet packet, boolean actedOn) {}
-
-    @Override
-    public void durable(Host from, List<Write> writes) {}
-
-    @Override
-    public void commitFailed(Host from) {}
-
-    @Override
-    public void down(Host from) {}
 }

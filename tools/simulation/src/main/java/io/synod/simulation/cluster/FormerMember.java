@@ -171,14 +171,6 @@ final class FormerMember implements HostObserver, Host.Environment {
     }
 
     @Override
-    public boolean mayFail(Host twin) {
-        return false;
-    }
-
-    @Override
-    public void committing(Host twin, long nanos) {}
-
-    @Override
     public void sent(Host twin, NodeId to, ByteBuffer datagram) {
         cluster.traffic().sent(twin, to, datagram, check::sent);
     }
@@ -210,9 +202,6 @@ final class FormerMember implements HostObserver, Host.Environment {
     public void commitFailed(Host twin) {
         throw new IllegalStateException("no commit of a former member fails");
     }
-
-    @Override
-    public void down(Host twin) {}
 
     @Override
     public void output(Host twin, Output output) {

@@ -4,14 +4,13 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.check.FormerLogCheck;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.node.AcceptorStores;
 import io.synod.simulation.node.RoleFactory;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
-import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.FormerLogCounters;
 import io.synod.simulation.world.Host;
-import io.synod.simulation.world.Trace;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,26 +27,22 @@ final class FormerMemberFaults implements ClusterListener {
     private static final long FAULT_NANOS_MAX = 8 * SECOND;
     private static final double EMPTIED = 0.05;
 
-    private final EventQueue events;
+    private final Surroundings around;
     private final SeededRandom random;
     private final Cluster cluster;
     private final ClusterChecker checker;
     private final AcceptorStores acceptorStores;
     private final FormerLogCounters counts;
-    private final Trace trace;
     /** By the host as the present log knows it. */
     private final Map<Host, FormerMember> members = new LinkedHashMap<>();
-    private boolean resting;
 
-    FormerMemberFaults(EventQueue events, SeededRandom random, Cluster cluster, AcceptorStores acceptorStores,
-            FormerLogCounters counts, Trace trace) {
-        this.events = events;
+    FormerMemberFaults(Surroundings around, SeededRandom random, Cluster cluster, AcceptorStores acceptorStores) {
+        this.around = around;
         this.random = random;
         this.cluster = cluster;
         this.checker = cluster.checker();
         this.acceptorStores = acceptorStores;
-        this.counts = counts;
-        this.trace = trace;
+        this.counts = around.faults().formerLogs;
     }
 
     /** Whether a host runs with stores that are of the present log, and well. */
@@ -58,7 +53,7 @@ final class FormerMemberFaults implements ClusterListener {
         }
         int id = host.id();
         return (!host.type().hosts(RoleType.ACCEPTOR) || checker.isFormed(id))
-                && (!Cluster.isLearner(host) || (cluster.learnerStores().isWell(id) && !checker.isElsewhere(id)
+                && (!host.isLearner() || (cluster.learnerStores().isWell(id) && !checker.isElsewhere(id)
                         && !checker.isLeftBehind(id) && checker.delivered(id) > checker.takenOver()));
     }
 
@@ -73,9 +68,10 @@ final class FormerMemberFaults implements ClusterListener {
             return;
         }
         FormerLogCheck check = checker.splitOff();
-        FormerClient client = new FormerClient(events, random.fork("client of " + check.log()), cluster, check);
+        FormerClient client =
+                new FormerClient(around.events(), random.fork("client of " + check.log()), cluster, check);
         for (Host host : staying) {
-            trace.record(host + " stays in log " + check.log());
+            around.trace().record(host + " stays in log " + check.log());
             counts.members++;
             FormerMember member = new FormerMember(host, cluster, check, client, configuration, acceptorStores, counts);
             members.put(host, member);
@@ -91,7 +87,7 @@ final class FormerMemberFaults implements ClusterListener {
 
     private void injectFault(Host host, long afterNanos) {
         later(host, afterNanos, () -> {
-            if (!resting) {
+            if (!around.faulty().isOver()) {
                 injectFault(host);
                 injectFault(host, 1 + random.exponential(FAULT_NANOS_MEAN));
             }
@@ -108,20 +104,20 @@ final class FormerMemberFaults implements ClusterListener {
         if (random.chance(EMPTIED)) {
             empty(host);
         } else if (member.takesPart() && random.nextBoolean()) {
-            trace.record("pause of " + twin + " of a former log");
-            twin.pause(events.nowNanos() + nanos);
-        } else if (twin.type().hosts(RoleType.ACCEPTOR) && twin.disk().isMemory()) {
+            around.trace().record("pause of " + twin + " of a former log");
+            twin.pause(around.events().nowNanos() + nanos);
+        } else if (twin.isForgetful()) {
             // An empty acceptor with the former list of members could form a log of its own.
             empty(host);
         } else {
-            trace.record(twin + " of a former log crashes");
+            around.trace().record(twin + " of a former log crashes");
             twin.crash();
             later(host, nanos, () -> {
                 // With nobody to tell it again, a member depends on what it remembers.
-                if (!resting && random.nextBoolean()) {
+                if (!around.faulty().isOver() && random.nextBoolean()) {
                     cutOff();
                 }
-                trace.record(twin + " starts in its former log");
+                around.trace().record(twin + " starts in its former log");
                 member.restart(random.fork(twin + " life " + twin.starts()));
             });
         }
@@ -130,7 +126,7 @@ final class FormerMemberFaults implements ClusterListener {
     /** Cuts all former members off from the present log for a while. Clients can reach both sides. */
     private void cutOff() {
         long nanos = random.between(SECOND / 2, FAULT_NANOS_MAX);
-        trace.record("the former members are cut off");
+        around.trace().record("the former members are cut off");
         for (Host other : cluster.hosts()) {
             boolean isInFormerLog = other.isUp() && checker.isLost(other.node().memberships().logId());
             if (!members.containsKey(other) && other.type() != NodeType.CLIENT && !isInFormerLog) {
@@ -145,7 +141,7 @@ final class FormerMemberFaults implements ClusterListener {
     /** Runs an action after a time, unless the host has been emptied by then. */
     private void later(Host host, long nanos, Runnable action) {
         FormerMember member = members.get(host);
-        events.after(nanos, () -> {
+        around.events().after(nanos, () -> {
             if (member != null && !member.isEmptied()) {
                 action.run();
             }
@@ -156,7 +152,7 @@ final class FormerMemberFaults implements ClusterListener {
     void empty(Host host) {
         FormerMember member = members.remove(host);
         if (member != null) {
-            trace.record(host + " of a former log is emptied");
+            around.trace().record(host + " of a former log is emptied");
             member.empty();
             host.takeBack();
             cluster.takenBack(host);
@@ -165,7 +161,6 @@ final class FormerMemberFaults implements ClusterListener {
 
     @Override
     public void heal() {
-        resting = true;
         members.values().forEach(member -> {
             member.host().heal();
             member.host().resume();
@@ -183,7 +178,7 @@ final class FormerMemberFaults implements ClusterListener {
             }
         }
         if (!members.isEmpty()) {
-            events.after(SECOND, this::emptyWhereNeeded);
+            around.events().after(SECOND, this::emptyWhereNeeded);
         }
     }
 
@@ -194,7 +189,7 @@ final class FormerMemberFaults implements ClusterListener {
     @Nullable
     String obstacle() {
         return members.values().stream()
-                .filter(member -> Cluster.isLearner(member.host()) && member.takesPart()
+                .filter(member -> member.host().isLearner() && member.takesPart()
                         && cluster.liveness().callsAnAcceptor(member.host()))
                 .map(member -> "R2: " + member.host() + " does not know that its log has ended").findFirst()
                 .orElse(null);

@@ -4,13 +4,10 @@ import io.synod.client.output.ClientOutput;
 import io.synod.protocol.NodeType;
 import io.synod.role.Output;
 import io.synod.simulation.failure.RunFailure;
-import io.synod.simulation.option.Options;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
-import io.synod.simulation.world.EventQueue;
-import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
-import io.synod.simulation.world.Trace;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,42 +27,28 @@ final class Hangs implements ClusterListener {
     private static final int SOCKET_DATAGRAMS_MAX = 2_048;
     private static final double LEADER_SHARE = 0.3;
 
-    private final EventQueue events;
+    private final Surroundings around;
     private final SeededRandom random;
-    private final Options options;
     private final Cluster cluster;
-    private final FaultCounters counts;
-    private final Trace trace;
 
     /** The clients that have had a value decided since progress is awaited. */
     private final Set<Host> served = new HashSet<>();
     private final Supplier<@Nullable String> connections;
-    private boolean resting;
     /** When the wait for progress began; -1 before. */
     private long awaitedNanos = -1;
     private long awaitedInstance;
     private long probeNanos;
 
-    Hangs(EventQueue events, SeededRandom random, Options options, Cluster cluster, FaultCounters counts, Trace trace) {
-        this.events = events;
+    Hangs(Surroundings around, SeededRandom random, Cluster cluster) {
+        this.around = around;
         this.random = random;
-        this.options = options;
         this.cluster = cluster;
-        this.counts = counts;
-        this.trace = trace;
         this.connections = cluster.workload().probeConnections();
     }
 
     @Override
     public void start() {
-        if (options.faults().hangNanosMean() > 0) {
-            events.after(1 + random.exponential(options.faults().hangNanosMean()), () -> {
-                if (!resting) {
-                    hangOne();
-                    start();
-                }
-            });
-        }
+        around.faulty().repeat(around.options().faults().hangNanosMean(), random, this::hangOne);
     }
 
     private void hangOne() {
@@ -73,7 +56,7 @@ final class Hangs implements ClusterListener {
         List<Host> leaders = up.stream().filter(cluster::leads).toList();
         List<Host> among = !leaders.isEmpty() && random.chance(LEADER_SHARE) ? leaders : up;
         if (!among.isEmpty() && hung().isEmpty()) {
-            hang(among.get(random.between(0, among.size() - 1)));
+            hang(random.oneOf(among));
         }
     }
 
@@ -82,12 +65,12 @@ final class Hangs implements ClusterListener {
         if (host.isHung()) {
             return;
         }
-        trace.record(host + " hangs");
-        counts.hangs++;
+        around.trace().record(host + " hangs");
+        around.faults().hangs++;
         host.hang((int) random.logBetween(SOCKET_DATAGRAMS_MIN, SOCKET_DATAGRAMS_MAX));
         long start = host.starts();
-        events.after(random.logBetween(2 * SECOND, options.faultyNanos()), () -> {
-            if (!resting && host.starts() == start) {
+        around.faulty().after(random.logBetween(2 * SECOND, around.options().faultyNanos()), () -> {
+            if (host.starts() == start) {
                 resume(host);
             }
         });
@@ -95,7 +78,7 @@ final class Hangs implements ClusterListener {
 
     private void resume(Host host) {
         if (host.isHung()) {
-            trace.record(host + " wakes up");
+            around.trace().record(host + " wakes up");
             host.resume();
         }
     }
@@ -107,11 +90,10 @@ final class Hangs implements ClusterListener {
     /** One host goes on hanging, or begins to hang while users are still busy. */
     @Override
     public void heal() {
-        resting = true;
-        boolean oneHangs = options.faults().hangNanosMean() > 0;
+        boolean oneHangs = around.options().faults().hangNanosMean() > 0;
         hung().stream().skip(oneHangs && random.nextBoolean() ? 1 : 0).forEach(this::resume);
         if (oneHangs) {
-            events.after(random.between(1, 2 * SECOND), this::hangOne);
+            around.events().after(random.between(1, 2 * SECOND), this::hangOne);
         }
     }
 
@@ -129,22 +111,22 @@ final class Hangs implements ClusterListener {
     @Nullable
     String obstacle() {
         if (awaitedNanos < 0) {
-            awaitedNanos = events.nowNanos();
+            awaitedNanos = around.events().nowNanos();
             awaitedInstance = cluster.decided() + 1;
         }
         List<Host> hung = hung();
         boolean isDemanded = !hung.isEmpty() && cluster.liveness().isProgressDemanded();
         String missing = isDemanded ? missing() : null;
         if (missing == null) {
-            counts.hangsOutlasted += isDemanded ? 1 : 0;
+            around.faults().hangsOutlasted += isDemanded ? 1 : 0;
             hung.forEach(this::resume);
             return null;
         }
-        if (events.nowNanos() - awaitedNanos > TIMEOUT_NANOS) {
+        if (around.events().nowNanos() - awaitedNanos > TIMEOUT_NANOS) {
             throw RunFailure.liveness("%s hangs, and after %d s %s", hung, TIMEOUT_NANOS / SECOND, missing);
         }
-        if (events.nowNanos() >= probeNanos) {
-            probeNanos = events.nowNanos() + SECOND;
+        if (around.events().nowNanos() >= probeNanos) {
+            probeNanos = around.events().nowNanos() + SECOND;
             cluster.submit(1);
         }
         return missing + " while " + hung + " hangs";

@@ -173,30 +173,20 @@ public final class LivenessCheck {
     /** Whether every acceptor of the members votes, and every learner of the members can deliver the log. */
     boolean doAllMembersWork() {
         long start = checker.log().decided().members().newestStart();
-        return Arrays.stream(learners()).noneMatch(id -> gone.test(id) || checker.isStopped(id) || isLost(id))
+        return Arrays.stream(learners()).allMatch(this::canDeliver)
                 && hosts.stream().filter(host -> isMember(host, RoleType.ACCEPTOR))
                         .allMatch(host -> acceptorStores.isIntact(host.id(), start));
     }
 
     /** Whether some learner asks for trims, and enough are up for acceptors that are nearly full to trim. */
     private boolean canTrim() {
-        int delivering = 0;
-        boolean asks = false;
-        for (int id : learners()) {
-            boolean delivers = !gone.test(id) && !checker.isStopped(id) && !isLost(id);
-            delivering += delivers ? 1 : 0;
-            asks |= delivers && settings.trimEvery() > 0 && (settings.allTrim() || id == 0);
-        }
-        return asks && delivering >= settings.trimMin();
+        int[] delivering = Arrays.stream(learners()).filter(this::canDeliver).toArray();
+        boolean asks = Arrays.stream(delivering).anyMatch(id -> settings.allTrim() || id == 0);
+        return settings.trimEvery() > 0 && asks && delivering.length >= settings.trimMin();
     }
 
     private boolean isFull() {
-        for (HostedRoles roles : hostedRoles) {
-            if (roles.acceptor() != null && isFull(roles.acceptor().view(0))) {
-                return true;
-            }
-        }
-        return false;
+        return hostedRoles.stream().anyMatch(roles -> roles.acceptor() != null && isFull(roles.acceptor().view(0)));
     }
 
     private boolean isFull(AcceptorView acceptor) {
@@ -233,12 +223,11 @@ public final class LivenessCheck {
 
     /** Whether some learner of the members answers, and can deliver the log. */
     boolean anyLearnerDelivers() {
-        for (int id : learners()) {
-            if (!gone.test(id) && !checker.isStopped(id) && !isLost(id)) {
-                return true;
-            }
-        }
-        return false;
+        return Arrays.stream(learners()).anyMatch(this::canDeliver);
+    }
+
+    private boolean canDeliver(int learner) {
+        return !gone.test(learner) && !checker.isStopped(learner) && !isLost(learner);
     }
 
     /** What the healed cluster has not achieved yet; null if nothing is missing. */
@@ -338,14 +327,9 @@ public final class LivenessCheck {
         return false;
     }
 
-    private int leaders() {
-        int leaders = 0;
-        for (HostedRoles roles : hostedRoles) {
-            if (roles.proposer() != null && roles.proposer().view(0).isLeader()) {
-                leaders++;
-            }
-        }
-        return leaders;
+    private long leaders() {
+        return hostedRoles.stream().filter(roles -> roles.proposer() != null && roles.proposer().view(0).isLeader())
+                .count();
     }
 
     /**

@@ -25,7 +25,6 @@ final class LossOperator implements ClusterListener {
     private final LearnerStores stores;
     private final Surroundings around;
     private final SeededRandom random;
-    private boolean isHealed;
 
     LossOperator(Cluster cluster, SeededRandom random) {
         this.cluster = cluster;
@@ -44,13 +43,9 @@ final class LossOperator implements ClusterListener {
         });
     }
 
-    @Override
-    public void heal() {
-        isHealed = true;
-    }
-
     private void look(HostedLearner service) {
         Host host = service.host();
+        boolean isHealed = around.faulty().isOver();
         if (!isHealed && around.copiesCheck().isSmall(host.id()) && random.chance(ENLARGES)) {
             restart(host, "enlarged disks");
             around.copiesCheck().enlarge(host.id());
@@ -72,7 +67,7 @@ final class LossOperator implements ClusterListener {
         Backup backup = stores.backups().withAnyOf(lost.union(awaited));
         if (backup != null) {
             stores.backups().fill(service, backup);
-        } else if (isHealed && !lost.above(stores.skips().skipThrough(id)).isEmpty()) {
+        } else if (around.faulty().isOver() && !lost.above(stores.skips().skipThrough(id)).isEmpty()) {
             restart(service.host(), "ranges given up");
             stores.skips().giveUp(id, lost.last());
         }

@@ -12,12 +12,11 @@ import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Memberships;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.learner.Backup;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.node.LearnerStores;
 import io.synod.simulation.node.NewLog;
-import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
-import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
 import java.util.ArrayList;
@@ -58,11 +57,10 @@ final class Recoveries implements ClusterListener {
     private static final double HANGS = 0.2;
     private static final double LEADER_HANGS = 0.5;
 
-    private final EventQueue events;
+    private final Surroundings around;
     private final SeededRandom random;
     /** Draws what concerns former members; null in a run that has none. */
     private final @Nullable SeededRandom splits;
-    private final Options options;
     private final Cluster cluster;
     private final ClusterChecker checker;
     private final LearnerStores stores;
@@ -73,53 +71,28 @@ final class Recoveries implements ClusterListener {
     /** The backup agrees with the present log up to this instance. The checkers know no other past of the log. */
     private long savedThrough;
     private boolean wasRestored;
-    private boolean resting;
 
-    Recoveries(EventQueue events, SeededRandom random, Options options, Cluster cluster, Hangs hangs,
-            FaultCounters counts) {
-        this.events = events;
+    Recoveries(Surroundings around, SeededRandom random, Cluster cluster, Hangs hangs) {
+        this.around = around;
         this.random = random;
-        this.splits = options.members().formerMembers() ? random.fork("splits") : null;
-        this.options = options;
+        this.splits = around.options().members().formerMembers() ? random.fork("splits") : null;
         this.cluster = cluster;
         this.checker = cluster.checker();
         this.stores = cluster.learnerStores();
         this.hangs = hangs;
-        this.counts = counts;
+        this.counts = around.faults();
     }
 
     @Override
     public void start() {
-        repeat(2 * options.members().recoveryNanosMean(), () -> backUp(() -> {}));
-        repeat(options.members().recoveryNanosMean(), () -> {
+        around.faulty().repeat(2 * around.options().members().recoveryNanosMean(), random, () -> backUp(() -> {}));
+        around.faulty().repeat(around.options().members().recoveryNanosMean(), random, () -> {
             for (Host host : hosts(Recoveries::maySurvive)) {
                 if (random.chance(cluster.leads(host) ? LEADER_HANGS : HANGS)) {
                     hangs.hang(host);
                 }
             }
-            unlessResting(random.between(0, HUNG_BEFORE_NANOS_MAX), this::beginAnyLog);
-        });
-    }
-
-    @Override
-    public void heal() {
-        resting = true;
-    }
-
-    private void repeat(long nanosMean, Runnable action) {
-        if (nanosMean > 0) {
-            unlessResting(1 + random.exponential(nanosMean), () -> {
-                action.run();
-                repeat(nanosMean, action);
-            });
-        }
-    }
-
-    private void unlessResting(long nanos, Runnable action) {
-        events.after(nanos, () -> {
-            if (!resting) {
-                action.run();
-            }
+            around.faulty().after(random.between(0, HUNG_BEFORE_NANOS_MAX), this::beginAnyLog);
         });
     }
 
@@ -146,8 +119,8 @@ final class Recoveries implements ClusterListener {
             return;
         }
         long before = counts.recoveries;
-        stores.backups().take(Objects.requireNonNull(stores.http().running(any(sources).id())), backup -> {
-            if (!resting && counts.recoveries == before && backup.log().equals(checker.logId())) {
+        stores.backups().take(Objects.requireNonNull(stores.http().running(random.oneOf(sources).id())), backup -> {
+            if (!around.faulty().isOver() && counts.recoveries == before && backup.log().equals(checker.logId())) {
                 saved = new Saved(backup, cluster.continuation(), members());
                 savedThrough = backup.last();
                 wasRestored = false;
@@ -171,7 +144,7 @@ final class Recoveries implements ClusterListener {
     private boolean recover(Predicate<Host> isLost, Predicate<Host> survives, @Nullable SeededRandom stays) {
         List<Host> sources = sources();
         Host furthest = sources.stream().max(Comparator.comparingLong(host -> learner(host).delivered())).orElse(null);
-        if (furthest == null || options.cluster().learnerMemory()) {
+        if (furthest == null || around.options().cluster().learnerMemory()) {
             return false;
         }
         LearnerView view = learner(furthest).view(furthest.localNanos());
@@ -181,7 +154,7 @@ final class Recoveries implements ClusterListener {
                 host -> host.equals(furthest) || host.type() == NodeType.PROPOSER || !isLost.test(host));
         List<Host> staying = stopAllBut(survives, founders, stays);
         Continuation next = Continuation.of(view.logId(), stores.held(furthest.id()), cluster.continuation());
-        for (Host host : hosts(host -> Cluster.isLearner(host) && !host.isUp() && !host.equals(furthest))) {
+        for (Host host : hosts(host -> host.isLearner() && !host.isUp() && !host.equals(furthest))) {
             // The operator gives up a store that is of no use. In a recovery by hand, a store may hold too much.
             LogId log = stores.logOf(host.id());
             if (!stores.isWell(host.id()) || (log.isKnown() && !next.ends(log))) {
@@ -198,10 +171,11 @@ final class Recoveries implements ClusterListener {
         List<Host> founders = random.nextBoolean() ? from.shape()
                 : complete(hosts(host -> host.type() != NodeType.CLIENT), _ -> random.nextBoolean());
         List<Host> staying = stopAllBut(survives, founders, splits);
-        hosts(host -> Cluster.isLearner(host) && !host.isUp()).forEach(host -> stores.wipe(host.id()));
+        hosts(host -> host.isLearner() && !host.isUp()).forEach(host -> stores.wipe(host.id()));
         // On several machines every learner gets the backup, and otherwise only one does.
-        List<Host> learners = founders.stream().filter(Cluster::isLearner).toList();
-        (random.nextBoolean() ? learners : List.of(any(learners))).forEach(host -> stores.restore(host.id(), backup));
+        List<Host> learners = founders.stream().filter(Host::isLearner).toList();
+        List<Host> restored = random.nextBoolean() ? learners : List.of(random.oneOf(learners));
+        restored.forEach(host -> stores.restore(host.id(), backup));
         counts.restores++;
         counts.repeatedRestores += wasRestored ? 1 : 0;
         wasRestored = true;
@@ -219,7 +193,7 @@ final class Recoveries implements ClusterListener {
         counts.survivors += hosts(Host::isUp).size();
         cluster.begin(new NewLog(next, level, new ClusterLayout(ids(founders, RoleType.ACCEPTOR),
                 ids(founders, RoleType.PROPOSER), ids(founders, RoleType.LEARNER),
-                options.cluster().layout().replicas()), staying));
+                around.options().cluster().layout().replicas()), staying));
     }
 
     /** Stops the hosts that neither survive nor become former members, and returns the latter. */
@@ -231,7 +205,7 @@ final class Recoveries implements ClusterListener {
         boolean mayDecide = staying.stream().anyMatch(host -> host.type().hosts(RoleType.ACCEPTOR));
         for (Host host : hosts(host -> host.isUp() && !staying.contains(host))) {
             // A learner that has delivered nothing of the former log would join the new log like a spare one.
-            boolean restarts = Cluster.isLearner(host) && (founders.contains(host) || !stores.isWell(host.id())
+            boolean restarts = host.isLearner() && (founders.contains(host) || !stores.isWell(host.id())
                     || learner(host).delivered() == 0 || checker.isElsewhere(host.id())
                     || (mayDecide && !checker.isLeftBehind(host.id())));
             if (restarts || !maySurvive(host) || !survives.test(host)) {
@@ -251,7 +225,7 @@ final class Recoveries implements ClusterListener {
         for (RoleType role : List.of(RoleType.ACCEPTOR, RoleType.PROPOSER, RoleType.LEARNER)) {
             List<Host> others = new ArrayList<>(
                     among.stream().filter(host -> host.type().hosts(role) && !chosen.contains(host)).toList());
-            int needed = role == RoleType.LEARNER ? options.cluster().trimMin() : 1;
+            int needed = role == RoleType.LEARNER ? around.options().cluster().trimMin() : 1;
             while (ids(chosen, role).count() < needed && !others.isEmpty()) {
                 chosen.add(others.remove(random.between(0, others.size() - 1)));
             }
@@ -262,7 +236,7 @@ final class Recoveries implements ClusterListener {
     /** The learners among the members that answer, and have some of the present log in a store that is whole. */
     private List<Host> sources() {
         return members().stream()
-                .filter(host -> Cluster.isLearner(host) && host.isUp() && !host.isHung() && !host.node().isFailed()
+                .filter(host -> host.isLearner() && host.isUp() && !host.isHung() && !host.node().isFailed()
                         && stores.isWhole(host.id()) && stores.held(host.id()) > 0 && !checker.isElsewhere(host.id())
                         && !checker.isLeftBehind(host.id()))
                 .toList();
@@ -282,9 +256,5 @@ final class Recoveries implements ClusterListener {
 
     private Learner learner(Host host) {
         return Objects.requireNonNull(cluster.rolesOf(host).learner());
-    }
-
-    private Host any(List<Host> hosts) {
-        return hosts.get(random.between(0, hosts.size() - 1));
     }
 }

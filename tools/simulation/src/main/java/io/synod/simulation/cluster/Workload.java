@@ -24,11 +24,10 @@ import io.synod.simulation.call.UrlConnection;
 import io.synod.simulation.call.UrlProbe;
 import io.synod.simulation.call.ValueMaker;
 import io.synod.simulation.call.Writes;
-import io.synod.simulation.failure.Checks;
 import io.synod.simulation.failure.RunFailure;
 import io.synod.simulation.fault.Outages;
-import io.synod.simulation.learner.LearnerHttp;
 import io.synod.simulation.learner.SessionChannels;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.node.Roles;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
@@ -38,10 +37,7 @@ import io.synod.simulation.owner.OwnershipCheck;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.user.User;
 import io.synod.simulation.world.ClusterListener;
-import io.synod.simulation.world.EventQueue;
-import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
-import io.synod.simulation.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -56,12 +52,11 @@ public final class Workload implements ClusterListener {
     private static final double CONSUMER_SHARE = 0.4;
     private static final double UPDATER_SHARE = 0.5;
 
+    private final Surroundings around;
     private final Options options;
     private final Cluster cluster;
-    private final EventQueue events;
     private final SeededRandom random;
     private final ClientHost.Shared shared;
-    private final FaultCounters faults;
     private final Writes writes;
     private final Reads reads;
     private final ValueMaker values;
@@ -71,32 +66,29 @@ public final class Workload implements ClusterListener {
     private final @Nullable OwnedConsumer owned;
 
     /** @param cluster has its checker and its learners' stores, and may lack everything else yet */
-    Workload(Options options, Roles roles, Cluster cluster, EventQueue events, SeededRandom random, Checks checks,
-            FaultCounters faults, Trace trace) {
-        this.options = options;
+    Workload(Surroundings around, Roles roles, Cluster cluster, SeededRandom random) {
+        this.around = around;
+        this.options = around.options();
         this.cluster = cluster;
-        this.events = events;
         this.random = random;
-        this.faults = faults;
         History history = cluster.history();
-        LearnerRequests learners = new LearnerRequests(cluster.learnerStores().http());
-        SessionChannels channels = new SessionChannels(events, cluster.learnerStores().http(), random.fork("channels"));
+        LearnerRequests learners = new LearnerRequests(around.http());
+        SessionChannels channels = new SessionChannels(around.events(), around.http(), random.fork("channels"));
         UrlConnection.Shared connections = options.mix() != Mix.CONNECTIONS ? null
-                : new UrlConnection.Shared(channels, cluster.learnerStores().http(), cluster.checker(),
-                        options.cluster().valueBytesMax(), faults, trace);
-        this.shared = new ClientHost.Shared(events, history, cluster.checker().log(), learners, roles,
-                options.load().deadlineNanos(), connections);
-        this.writes = new Writes(history, cluster.checker().log(), checks);
+                : new UrlConnection.Shared(channels, around.http(), cluster.checker(),
+                        options.cluster().valueBytesMax(), around.faults(), around.trace());
+        this.shared = new ClientHost.Shared(around.events(), around.busy(), history, cluster.checker().log(), learners,
+                roles, options.load().deadlineNanos(), connections);
+        this.writes = new Writes(history, cluster.checker().log(), around.checks());
         this.values = new ValueMaker(writes, random.fork("values"));
         this.appends = new AppendMaker(options.load().streams(), random.fork("appends"), writes, cluster.checker());
         this.reads = new Reads(history, learners);
         List.of(writes, reads, new LogWitness(history), channels, this).forEach(cluster::listen);
         if (options.mix() == Mix.OWNERS) {
-            LearnerHttp http = cluster.learnerStores().http();
-            OwnershipCheck check =
-                    new OwnershipCheck(events, http, cluster.checker(), options.faults().clockDrift(), checks);
+            OwnershipCheck check = new OwnershipCheck(around.events(), around.http(), cluster.checker(),
+                    options.faults().clockDrift(), around.checks());
             cluster.listen(check);
-            this.owned = new OwnedConsumer(history, http, reads, writes, check, faults, trace);
+            this.owned = new OwnedConsumer(around, history, reads, writes, check);
         } else {
             this.owned = null;
         }
@@ -106,15 +98,15 @@ public final class Workload implements ClusterListener {
     void addClient(Host host, SeededRandom random) {
         ClientHost client = new ClientHost(host, shared, random.fork("submissions"));
         clients.add(client);
-        User user = new User(client, options.load(), events, random.fork("user"), writes, values, appends);
+        User user = new User(client, options.load(), around.events(), random.fork("user"), writes, values, appends);
         users.add(user);
         client.add(user);
         if (owned != null) {
             owned.install(client, random.fork("owners"));
         }
         if (options.mix() == Mix.AGGREGATES) {
-            client.add(new SimulatedAggregate(client, events, reads, writes, faults.commands, options.seed() % 4 == 0,
-                    random.fork("commands")));
+            client.add(new SimulatedAggregate(client, around.events(), reads, writes, around.faults().commands,
+                    options.seed() % 4 == 0, random.fork("commands")));
         }
         if (options.load().streams() > 0) {
             client.add(new StreamReader(client, reads, random.fork("reader")));
@@ -132,13 +124,12 @@ public final class Workload implements ClusterListener {
     }
 
     /** Puts programs with replicated objects and locks on the hosts of all clients. */
-    void addPrograms(Roles roles, Checks checks, FaultCounters faults, Trace trace, SeededRandom random) {
-        Applications.install(new Applications.Shared(options.applications(), options.load().deadlineNanos(), roles,
-                events, cluster.learnerStores().http(), cluster.checker(), () -> cluster.liveness().canHaveTime(),
-                checks,
-                faults, trace), clients, options.members().formingLevel() >= Levels.BOUND, random);
-        cluster.listen(new Outages(events, random.fork("outages"), options.applications().outageNanosMean(), cluster,
-                faults, trace));
+    void addPrograms(Roles roles, SeededRandom random) {
+        Applications.Shared ofPrograms = new Applications.Shared(options.applications(), options.load().deadlineNanos(),
+                roles, around.events(), around.http(), cluster.checker(), () -> cluster.liveness().canHaveTime(),
+                around.checks(), around.faults(), around.trace());
+        Applications.install(ofPrograms, clients, options.members().formingLevel() >= Levels.BOUND, random);
+        cluster.listen(new Outages(around, random.fork("outages"), cluster));
     }
 
     /** Starts each consumer once more on some host, if the run and the log have streams. All others must rest. */
@@ -148,7 +139,7 @@ public final class Workload implements ClusterListener {
         }
         SeededRandom own = random.fork("last consumers");
         return StreamConsumer.ALL.stream()
-                .map(consumer -> new LastConsumer(clients.get(own.between(0, clients.size() - 1)), consumer, shared,
+                .map(consumer -> new LastConsumer(own.oneOf(clients), consumer, shared,
                         reads, writes, cluster.checker(), own.fork(consumer.name())))
                 .toList();
     }

@@ -204,7 +204,7 @@ public final class LearnerDisk {
         if (files.isEmpty()) {
             return null;
         }
-        Path file = files.get(random.between(0, files.size() - 1));
+        Path file = random.oneOf(files);
         Checkpoint chosen = read(() -> CheckpointFiles.head(file).entry().contents());
         if (damagedCheckpoints.add(chosen)) {
             byte[] bytes = read(() -> Files.readAllBytes(file));

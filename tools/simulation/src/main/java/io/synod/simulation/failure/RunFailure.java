@@ -19,13 +19,8 @@ public final class RunFailure extends RuntimeException {
 
     private final Kind kind;
 
-    private RunFailure(Kind kind, String message, Throwable cause) {
+    private RunFailure(Kind kind, String message, @Nullable Throwable cause) {
         super(message, cause);
-        this.kind = kind;
-    }
-
-    private RunFailure(Kind kind, String message) {
-        super(message);
         this.kind = kind;
     }
 
@@ -34,11 +29,11 @@ public final class RunFailure extends RuntimeException {
     }
 
     public static RunFailure safety(String rule, String message, @Nullable Object... arguments) {
-        return new RunFailure(Kind.SAFETY, rule + ": " + String.format(message, arguments));
+        return new RunFailure(Kind.SAFETY, rule + ": " + String.format(message, arguments), null);
     }
 
     public static RunFailure liveness(String message, @Nullable Object... arguments) {
-        return new RunFailure(Kind.LIVENESS, "L1: " + String.format(message, arguments));
+        return new RunFailure(Kind.LIVENESS, "L1: " + String.format(message, arguments), null);
     }
 
     public Kind kind() {

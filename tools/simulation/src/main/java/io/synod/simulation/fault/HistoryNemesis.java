@@ -2,7 +2,6 @@ package io.synod.simulation.fault;
 
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
-import io.synod.protocol.NodeType;
 import io.synod.simulation.disk.LearnerDisk;
 import io.synod.simulation.disk.LogFiles;
 import io.synod.simulation.learner.Surroundings;
@@ -10,7 +9,6 @@ import io.synod.simulation.node.LearnerStores;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.Host;
-import java.util.List;
 
 /** Flips bits in the stores of learners and removes their files, whether the learners run or not, and tells nobody. */
 public final class HistoryNemesis implements ClusterListener {
@@ -25,7 +23,6 @@ public final class HistoryNemesis implements ClusterListener {
     private final LearnerStores stores;
     private final Surroundings around;
     private final SeededRandom random;
-    private boolean isResting;
 
     public HistoryNemesis(Nemesis.Victim victim, LearnerStores stores, SeededRandom random) {
         this.victim = victim;
@@ -36,23 +33,8 @@ public final class HistoryNemesis implements ClusterListener {
 
     @Override
     public void start() {
-        long nanosMean = around.options().learnerFaults().history().damageNanosMean();
-        if (nanosMean > 0) {
-            around.events().after(1 + random.exponential(nanosMean), () -> {
-                if (!isResting) {
-                    List<Host> learners = victim.hosts().stream()
-                            .filter(host -> host.type() == NodeType.LEARNER || host.type() == NodeType.REPLICA)
-                            .toList();
-                    strike(learners.get(random.between(0, learners.size() - 1)));
-                    start();
-                }
-            });
-        }
-    }
-
-    @Override
-    public void heal() {
-        isResting = true;
+        around.faulty().repeat(around.options().learnerFaults().history().damageNanosMean(), random,
+                () -> strike(random.oneOf(victim.hosts().stream().filter(Host::isLearner).toList())));
     }
 
     private void strike(Host host) {

@@ -1,9 +1,7 @@
 package io.synod.simulation.fault;
 
-import io.synod.protocol.RoleType;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.random.SeededRandom;
-import io.synod.simulation.world.EventQueue;
-import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,31 +17,23 @@ public final class Misconfigurations {
 
     private static final long NOTICE_NANOS_MAX = 3_000_000_000L;
 
-    private final EventQueue events;
+    private final Surroundings around;
     private final SeededRandom random;
-    private final double share;
     private final Nemesis.Victim victim;
-    private final FaultCounters counts;
 
     /** What corrects each mistake, by the host. */
     private final Map<Host, Runnable> corrections = new LinkedHashMap<>();
 
-    private boolean resting;
-
-    /** @param share how often, of 1, an operator makes a mistake */
-    public Misconfigurations(EventQueue events, SeededRandom random, double share, Nemesis.Victim victim,
-            FaultCounters counts) {
-        this.events = events;
+    public Misconfigurations(Surroundings around, SeededRandom random, Nemesis.Victim victim) {
+        this.around = around;
         this.random = random;
-        this.share = share;
         this.victim = victim;
-        this.counts = counts;
     }
 
     /** Returns whether the operator makes a mistake in what is done now. */
     public boolean errs() {
-        boolean errs = !resting && random.chance(share);
-        counts.mistakes += errs ? 1 : 0;
+        boolean errs = !around.faulty().isOver() && random.chance(around.options().members().mistakeShare());
+        around.faults().mistakes += errs ? 1 : 0;
         return errs;
     }
 
@@ -53,15 +43,14 @@ public final class Misconfigurations {
      */
     public @Nullable Host pick(Predicate<Host> fits) {
         List<Host> hosts = victim.hosts().stream().filter(fits)
-                .filter(host -> !(host.type().hosts(RoleType.ACCEPTOR) && host.disk().isMemory()))
-                .filter(host -> !corrections.containsKey(host)).toList();
-        return hosts.isEmpty() ? null : hosts.get(random.between(0, hosts.size() - 1));
+                .filter(host -> !host.isForgetful() && !corrections.containsKey(host)).toList();
+        return hosts.isEmpty() ? null : random.oneOf(hosts);
     }
 
     /** A host is left with a mistake, which is noticed after a while. */
     public void made(Host host, Runnable correction) {
         corrections.put(host, correction);
-        events.after(random.between(NOTICE_NANOS_MAX, 3 * NOTICE_NANOS_MAX), () -> correct(host));
+        around.events().after(random.between(NOTICE_NANOS_MAX, 3 * NOTICE_NANOS_MAX), () -> correct(host));
     }
 
     /** Returns whether a host may stop as one that cannot take part. */
@@ -82,11 +71,5 @@ public final class Misconfigurations {
     /** Corrects all mistakes. */
     public void correctAll() {
         List.copyOf(corrections.keySet()).forEach(this::correct);
-    }
-
-    /** Corrects all mistakes, and makes no more. */
-    public void rest() {
-        resting = true;
-        correctAll();
     }
 }

@@ -2,19 +2,17 @@ package io.synod.simulation.fault;
 
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.option.FaultOptions;
 import io.synod.simulation.random.SeededRandom;
-import io.synod.simulation.world.EventQueue;
-import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
 import io.synod.simulation.world.Packet;
 import io.synod.simulation.world.SimAddress;
-import io.synod.simulation.world.Trace;
 import io.synod.simulation.world.VirtualNetwork;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Injects faults at random moments and places until it is stopped. */
+/** Injects faults at random moments and places until the heal. */
 public final class Nemesis {
 
     /** What the nemesis may do to the cluster. */
@@ -41,29 +39,17 @@ public final class Nemesis {
     private static final long SECOND = 1_000_000_000L;
     private static final double STOP_CHANCE = 0.2;
 
-    private final EventQueue events;
+    private final Surroundings around;
     private final FaultOptions options;
     private final SeededRandom random;
     private final VirtualNetwork network;
-    private final FaultCounters counts;
-    private final Trace trace;
     private final Victim victim;
-    private boolean resting;
 
-    public Nemesis(
-            EventQueue events,
-            FaultOptions options,
-            SeededRandom random,
-            VirtualNetwork network,
-            FaultCounters counts,
-            Trace trace,
-            Victim victim) {
-        this.events = events;
-        this.options = options;
+    public Nemesis(Surroundings around, SeededRandom random, VirtualNetwork network, Victim victim) {
+        this.around = around;
+        this.options = around.options().faults();
         this.random = random;
         this.network = network;
-        this.counts = counts;
-        this.trace = trace;
         this.victim = victim;
     }
 
@@ -81,7 +67,7 @@ public final class Nemesis {
         repeat(options.moveNanosMean(), this::move);
         repeat(options.learnerDamageNanosMean(), this::damage);
         if (options.learnerGoneNanos() > 0) {
-            events.after(options.learnerGoneNanos(), () -> victim.remove(pick(learners())));
+            around.events().after(options.learnerGoneNanos(), () -> victim.remove(random.oneOf(learners())));
         }
         if (options.slowNodes()) {
             for (Host host : victim.hosts()) {
@@ -92,17 +78,12 @@ public final class Nemesis {
         }
     }
 
-    /** Stops all faults. */
-    public void rest() {
-        resting = true;
-    }
-
     /** A commit begins: the host may crash during it. */
     public void committing(Host host, long nanos) {
-        if (!resting && random.chance(options.crashInCommit())) {
+        if (!around.faulty().isOver() && random.chance(options.crashInCommit())) {
             long start = host.starts();
-            events.after(random.between(0, nanos), () -> {
-                if (!resting && host.isUp() && host.starts() == start) {
+            around.faulty().after(random.between(0, nanos), () -> {
+                if (host.isUp() && host.starts() == start) {
                     crash(host);
                 }
             });
@@ -111,11 +92,9 @@ public final class Nemesis {
 
     private void repeat(long nanosMean, Runnable fault) {
         if (nanosMean > 0) {
-            events.after(random.exponential(nanosMean), () -> {
-                if (!resting) {
-                    fault.run();
-                    repeat(nanosMean, fault);
-                }
+            around.faulty().after(random.exponential(nanosMean), () -> {
+                fault.run();
+                repeat(nanosMean, fault);
             });
         }
     }
@@ -126,13 +105,13 @@ public final class Nemesis {
                 .filter(host -> host.isUp() && !host.isHung())
                 .toList();
         if (!candidates.isEmpty()) {
-            crash(pick(candidates));
+            crash(random.oneOf(candidates));
         }
     }
 
     private void crash(Host host) {
         boolean votes = host.type().hosts(RoleType.ACCEPTOR);
-        boolean forgets = votes && host.disk().isMemory();
+        boolean forgets = host.isForgetful();
         if (forgets && !victim.mayForget(host)) {
             return;
         }
@@ -148,7 +127,7 @@ public final class Nemesis {
 
     /** Cuts some links, one way or both: one host off, two halves apart, or here and there. */
     private void partition() {
-        counts.partitions++;
+        around.faults().partitions++;
         List<Host> hosts = victim.hosts();
         boolean[] side = new boolean[hosts.size()];
         int shape = random.between(0, 2);
@@ -159,8 +138,8 @@ public final class Nemesis {
             side[random.between(0, side.length - 1)] = true;
         }
         boolean oneWay = random.chance(0.4);
-        long untilNanos = events.nowNanos() + random.logBetween(SECOND / 10, 8 * SECOND);
-        trace.record("partition of shape " + shape + (oneWay ? ", one way" : ""));
+        long untilNanos = around.events().nowNanos() + random.logBetween(SECOND / 10, 8 * SECOND);
+        around.trace().record("partition of shape " + shape + (oneWay ? ", one way" : ""));
         for (int from = 0; from < side.length; from++) {
             for (int to = 0; to < side.length; to++) {
                 boolean cut = shape == 2 ? random.chance(0.3) : side[from] && !side[to];
@@ -175,34 +154,35 @@ public final class Nemesis {
     }
 
     private void clog() {
-        counts.clogs++;
-        Host from = pick(victim.hosts());
-        Host to = pick(victim.hosts());
-        trace.record("clog from " + from + " to " + to);
-        network.clog(from.index(), to.index(), events.nowNanos() + random.logBetween(SECOND / 20, 20 * SECOND));
+        around.faults().clogs++;
+        Host from = random.oneOf(victim.hosts());
+        Host to = random.oneOf(victim.hosts());
+        around.trace().record("clog from " + from + " to " + to);
+        long untilNanos = around.events().nowNanos() + random.logBetween(SECOND / 20, 20 * SECOND);
+        network.clog(from.index(), to.index(), untilNanos);
     }
 
     private void pause() {
-        counts.pauses++;
-        Host host = pick(victim.hosts());
-        trace.record("pause of " + host);
-        host.pause(events.nowNanos() + random.logBetween(SECOND / 50, 5 * SECOND));
+        around.faults().pauses++;
+        Host host = random.oneOf(victim.hosts());
+        around.trace().record("pause of " + host);
+        host.pause(around.events().nowNanos() + random.logBetween(SECOND / 50, 5 * SECOND));
     }
 
     /** Lets a datagram arrive that no node sent. */
     private void sendGarbage() {
-        counts.forged++;
+        around.faults().forged++;
         byte[] bytes = new byte[random.between(0, 200)];
         random.nextBytes(bytes);
-        Host from = pick(victim.hosts());
-        Host to = pick(victim.hosts());
+        Host from = random.oneOf(victim.hosts());
+        Host to = random.oneOf(victim.hosts());
         to.arrive(new Packet(new SimAddress(from.index(), 0), to.index(), bytes, false));
     }
 
     private void move() {
-        Host host = pick(victim.hosts());
+        Host host = random.oneOf(victim.hosts());
         if (host.type() == NodeType.CLIENT) {
-            counts.moves++;
+            around.faults().moves++;
             host.move();
         }
     }
@@ -210,17 +190,11 @@ public final class Nemesis {
     private void damage() {
         List<Host> running = learners().stream().filter(Host::isUp).toList();
         if (!running.isEmpty()) {
-            victim.damage(pick(running));
+            victim.damage(random.oneOf(running));
         }
     }
 
     private List<Host> learners() {
-        return victim.hosts().stream()
-                .filter(host -> host.type() != NodeType.CLIENT && host.type().hosts(RoleType.LEARNER))
-                .toList();
-    }
-
-    private Host pick(List<Host> hosts) {
-        return hosts.get(random.between(0, hosts.size() - 1));
+        return victim.hosts().stream().filter(Host::isLearner).toList();
     }
 }

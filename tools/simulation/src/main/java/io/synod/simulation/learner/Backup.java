@@ -7,21 +7,12 @@ import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
 import io.synod.simulation.disk.LearnerDisk;
 
-/** The files that the product has given for a backup, on a disk of their own. They may be restored many times. */
-public final class Backup {
-
-    private final LearnerDisk disk;
-    private final LogEngine engine;
-
-    /** @param engine reads the table of the disk */
-    Backup(LearnerDisk disk, LogEngine engine) {
-        this.disk = disk;
-        this.engine = engine;
-    }
-
-    LearnerDisk disk() {
-        return disk;
-    }
+/**
+ * The files that the product has given for a backup, on a disk of their own. They may be restored many times.
+ *
+ * @param engine reads the table of the disk
+ */
+public record Backup(LearnerDisk disk, LogEngine engine) {
 
     /** The log in which the last instance was delivered. */
     public LogId log() {

@@ -35,7 +35,6 @@ public final class BackupOperator implements ClusterListener {
     private final Supplier<LearnerDisk> newDisk;
     private final List<Backup> kept = new ArrayList<>();
     private int taken;
-    private boolean isResting;
 
     /** @param newDisk supplies empty disks */
     public BackupOperator(Surroundings around, SeededRandom random, Supplier<LearnerDisk> newDisk) {
@@ -46,23 +45,12 @@ public final class BackupOperator implements ClusterListener {
 
     @Override
     public void start() {
-        long nanosMean = ERASURES_A_BACKUP * around.options().load().erasureNanosMean();
-        if (nanosMean > 0) {
-            around.events().after(1 + random.exponential(nanosMean), () -> {
-                List<HostedLearner> running = around.http().running();
-                if (!isResting && !running.isEmpty()) {
-                    take(running.get(random.between(0, running.size() - 1)), kept::add);
-                }
-                if (!isResting) {
-                    start();
-                }
-            });
-        }
-    }
-
-    @Override
-    public void restUsers() {
-        isResting = true;
+        around.busy().repeat(ERASURES_A_BACKUP * around.options().load().erasureNanosMean(), random, () -> {
+            List<HostedLearner> running = around.http().running();
+            if (!running.isEmpty()) {
+                take(random.oneOf(running), kept::add);
+            }
+        });
     }
 
     /** @param then is given the backup as soon as the learner has made its copy; not if the learner refuses */

@@ -15,8 +15,8 @@ import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.reference.ErasedForms;
 import io.synod.simulation.world.ClusterListener;
-import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
+import io.synod.simulation.world.Phase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ public final class RetentionCheck implements ClusterListener {
     private final boolean isByDefault;
 
     private final boolean isNewLog;
-    private final EventQueue events;
+    private final Phase busy;
     private final LearnerHttp http;
     private final SeededRandom random;
     private final ClusterChecker checker;
@@ -52,16 +52,15 @@ public final class RetentionCheck implements ClusterListener {
     private final Map<LogId, Long> firstOfStreams = new HashMap<>();
 
     private long lowestOrdered = Long.MAX_VALUE;
-    private boolean isResting;
 
-    public RetentionCheck(Options options, EventQueue events, LearnerHttp http, SeededRandom random,
+    public RetentionCheck(Options options, Phase busy, LearnerHttp http, SeededRandom random,
             ClusterChecker checker, Checks checks) {
         this.drawn = options.cluster().keeping().retention();
         this.acts = actsIn(options);
         // A scenario keeps the whole log, and has no instance that its script does not cause.
         this.isByDefault = drawn.equals(Retention.ALL) || acts && random.nextBoolean();
         this.isNewLog = options.members().formingLevel() >= Levels.RETENTION;
-        this.events = events;
+        this.busy = busy;
         this.http = http;
         this.random = random;
         this.checker = checker;
@@ -91,18 +90,8 @@ public final class RetentionCheck implements ClusterListener {
     @Override
     public void start() {
         if (acts) {
-            events.after(1 + random.exponential(ORDER_NANOS_MEAN), () -> {
-                if (!isResting) {
-                    order();
-                    start();
-                }
-            });
+            busy.repeat(ORDER_NANOS_MEAN, random, this::order);
         }
-    }
-
-    @Override
-    public void restUsers() {
-        isResting = true;
     }
 
     private void order() {
@@ -110,7 +99,7 @@ public final class RetentionCheck implements ClusterListener {
         if (running.isEmpty()) {
             return;
         }
-        HostedLearner service = running.get(random.between(0, running.size() - 1));
+        HostedLearner service = random.oneOf(running);
         long instances = random.logBetween(drawn.instancesMax() / 2, 4 * drawn.instancesMax());
         lowestOrdered = Math.min(lowestOrdered, instances);
         var _ = service.scheduler().start("operator", () -> {

@@ -6,13 +6,21 @@ import io.synod.simulation.failure.Checks;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.FaultCounters;
+import io.synod.simulation.world.Phase;
 import io.synod.simulation.world.Trace;
 
-/** What the services of all learners of a run share. */
+/**
+ * What the learners' services, the faults and the operators of a run share.
+ *
+ * @param faulty lasts until the heal
+ * @param busy lasts until users rest
+ */
 public record Surroundings(
         Options options,
         LearnerMachines machines,
         EventQueue events,
+        Phase faulty,
+        Phase busy,
         LearnerHttp http,
         ClusterChecker checker,
         KeepingCheck keepingCheck,

@@ -25,7 +25,6 @@ public final class Uploads implements ClusterListener {
     private final SeededRandom random;
     private final List<Host> hosts;
     private int objects;
-    private boolean isResting;
 
     /** @param hosts all hosts; those of clients make the calls */
     public Uploads(Surroundings around, SeededRandom random, List<Host> hosts) {
@@ -36,20 +35,7 @@ public final class Uploads implements ClusterListener {
 
     @Override
     public void start() {
-        long nanosMean = around.options().cluster().keeping().uploadNanosMean();
-        if (nanosMean > 0) {
-            around.events().after(1 + random.exponential(nanosMean), () -> {
-                if (!isResting) {
-                    upload();
-                    start();
-                }
-            });
-        }
-    }
-
-    @Override
-    public void restUsers() {
-        isResting = true;
+        around.busy().repeat(around.options().cluster().keeping().uploadNanosMean(), random, this::upload);
     }
 
     private void upload() {
@@ -58,14 +44,14 @@ public final class Uploads implements ClusterListener {
         if (clients.isEmpty() || learners.isEmpty()) {
             return;
         }
-        HostedLearner target = learners.get(random.between(0, learners.size() - 1));
+        HostedLearner target = random.oneOf(learners);
         LogId log = target.log().logId();
         long instance = target.log().last() - random.between(0, BEHIND_INSTANCES_MAX);
         int object = objects < OBJECTS_MAX && random.nextBoolean() ? ++objects : random.between(0, objects);
         String name = object == 0 ? "books" : ObjectLayout.checkpointName(ObjectLayout.SNAPSHOTS, "idle-" + object);
         Bytes bytes = Bytes.wrap(ObjectLayout.checkpointOf(new byte[random.chance(DELETES) ? 0 : 1]));
         if (instance >= 1) {
-            around.http().call(clients.get(random.between(0, clients.size() - 1)), target.learner().id(),
+            around.http().call(random.oneOf(clients), target.learner().id(),
                     TIMEOUT_NANOS, service -> service.checkpoints().upload(name, log, instance, bytes),
                     answer -> around.trace().print(() -> "an upload ends: " + answer));
         }

@@ -10,13 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Demands that each member of a healed cluster holds every kept instance that is sound at any member (rule K9). */
-public final class WholenessCheck {
-
-    private final Surroundings around;
-
-    public WholenessCheck(Surroundings around) {
-        this.around = around;
-    }
+public record WholenessCheck(Surroundings around) {
 
     /** Says what one of some members still lacks; null if they are whole, and equal to the decided log. */
     public @Nullable String obstacle(List<HostedLearner> members) {

@@ -37,6 +37,7 @@ import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
+import io.synod.simulation.world.Phase;
 import io.synod.simulation.world.Trace;
 import io.synod.simulation.world.VirtualDisk;
 import io.synod.storage.StoreUnusableException;
@@ -90,8 +91,10 @@ public final class LearnerStores {
         this.checks = checks;
         LearnerHttp http = new LearnerHttp(events, options.network(), random.fork("http"), connects);
         CopiesCheck copies = new CopiesCheck(options, this::ownDisk, checker, checks);
-        this.around = new Surroundings(options, roles, events, http, checker, new KeepingCheck(checker, checks),
-                new RetentionCheck(options, events, http, random.fork("retention"), checker, checks),
+        Phase busy = new Phase(events);
+        this.around = new Surroundings(options, roles, events, new Phase(events), busy, http, checker,
+                new KeepingCheck(checker, checks),
+                new RetentionCheck(options, busy, http, random.fork("retention"), checker, checks),
                 new SkipCheck(options, events, http, copies, checks, trace), copies,
                 new VouchingCheck(http, checker, checks), new ErasureCheck(checker, checks), checks, faults, trace);
         this.disks = new LearnerDisk[learners];
@@ -113,11 +116,6 @@ public final class LearnerStores {
     /** Carries the calls to the learners. */
     public LearnerHttp http() {
         return around.http();
-    }
-
-    /** Returns the operator who changes the retention. */
-    public ClusterListener retention() {
-        return around.retentionCheck();
     }
 
     /** Returns the operator who gives up what no learner has. */

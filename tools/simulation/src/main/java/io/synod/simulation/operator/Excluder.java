@@ -2,12 +2,11 @@ package io.synod.simulation.operator;
 
 import io.synod.learner.Learner;
 import io.synod.protocol.NodeType;
-import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.fault.Nemesis;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.node.HostedRoles;
 import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.random.SeededRandom;
-import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,38 +22,26 @@ public final class Excluder {
     private static final long DOWN_NANOS_MAX = 10_000_000_000L;
     private static final double TAKEN_DOWN = 0.2;
 
-    private final EventQueue events;
+    private final Surroundings around;
     private final SeededRandom random;
     private final ClusterOptions settings;
     private final List<HostedRoles> hostedRoles;
     private final Nemesis.Victim victim;
-    private final ClusterChecker checker;
-    private boolean resting;
 
     /** @param hostedRoles the roles on each host, by its index */
-    public Excluder(EventQueue events, SeededRandom random, ClusterOptions settings, List<HostedRoles> hostedRoles,
-            Nemesis.Victim victim, ClusterChecker checker) {
-        this.checker = checker;
-        this.events = events;
+    public Excluder(Surroundings around, SeededRandom random, List<HostedRoles> hostedRoles, Nemesis.Victim victim) {
+        this.around = around;
         this.random = random;
-        this.settings = settings;
+        this.settings = around.options().cluster();
         this.hostedRoles = hostedRoles;
         this.victim = victim;
     }
 
     public void start() {
         if (settings.excludeNanos() > 0 && settings.trimEvery() > 0 && settings.layout().learners() > 1) {
-            events.after(1 + random.exponential(NANOS_MEAN), () -> {
-                if (!resting) {
-                    exclude(random.between(1, settings.layout().learners() - 1));
-                    start();
-                }
-            });
+            around.faulty().repeat(NANOS_MEAN, random,
+                    () -> exclude(random.between(1, settings.layout().learners() - 1)));
         }
-    }
-
-    public void rest() {
-        resting = true;
     }
 
     private void exclude(int gone) {
@@ -65,7 +52,7 @@ public final class Excluder {
         Host trimmer = hostOf(0);
         Learner learner = trimmer == null ? null : hostedRoles.get(trimmer.index()).learner();
         if (trimmer != null && learner != null) {
-            checker.learnerExcluded(gone);
+            around.checker().learnerExcluded(gone);
             trimmer.execute((nowNanos, effects) -> learner.requestTrim(0,
                     Math.max(1, learner.delivered() - settings.trimSlack()), List.of(gone), nowNanos, effects));
         }

@@ -12,13 +12,11 @@ import io.synod.protocol.membership.MembershipChange.Place;
 import io.synod.simulation.fault.Misconfigurations;
 import io.synod.simulation.fault.Nemesis;
 import io.synod.simulation.learner.Removals;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.node.HostedRoles;
 import io.synod.simulation.option.MemberOptions;
 import io.synod.simulation.random.SeededRandom;
-import io.synod.simulation.world.EventQueue;
-import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
-import io.synod.simulation.world.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -43,9 +41,6 @@ public final class MembersOperator implements ChangeRequest.Listener {
          * @param before the last instance that was decided without the present members
          */
         void empty(Host host, long before);
-
-        /** Judges the removal of learners. */
-        Removals removals();
     }
 
     private static final int ACCEPTORS_MAX = 5;
@@ -53,56 +48,40 @@ public final class MembersOperator implements ChangeRequest.Listener {
     private static final double LOSS = 0.2;
     private static final double MOVE = 0.2;
 
-    private final EventQueue events;
+    private final Surroundings around;
     private final SeededRandom random;
     private final MemberOptions options;
     private final Machines machines;
     private final List<HostedRoles> hostedRoles;
     private final Misconfigurations misconfigurations;
-    private final FaultCounters counts;
-    private final Trace trace;
 
     /** The type of the nodes that host the acceptors. */
     private final NodeType voters;
 
-    private boolean resting;
     private @Nullable ChangeRequest request;
 
     /** The highest number of a membership that was proposed: if it is not decided, a later leader may find it. */
     private int proposed;
 
     /** @param hostedRoles the roles on each host, by its index */
-    public MembersOperator(EventQueue events, SeededRandom random, MemberOptions options, Machines machines,
-            List<HostedRoles> hostedRoles, Misconfigurations misconfigurations, FaultCounters counts, Trace trace) {
-        this.events = events;
+    public MembersOperator(Surroundings around, SeededRandom random, Machines machines, List<HostedRoles> hostedRoles,
+            Misconfigurations misconfigurations) {
+        this.around = around;
         this.random = random;
-        this.options = options;
+        this.options = around.options().members();
         this.machines = machines;
         this.hostedRoles = hostedRoles;
         this.misconfigurations = misconfigurations;
-        this.counts = counts;
-        this.trace = trace;
         this.voters = all(NodeType.REPLICA).isEmpty() ? NodeType.ACCEPTOR : NodeType.REPLICA;
     }
 
     public void start() {
-        if (options.changeNanosMean() > 0) {
-            events.after(1 + random.exponential(options.changeNanosMean()), () -> {
-                if (!resting) {
-                    askLeaders(this::draw);
-                    start();
-                }
-            });
-        }
+        around.faulty().repeat(options.changeNanosMean(), random, () -> askLeaders(this::draw));
     }
 
     /** Another log begins, with the first members. */
     public void startAnew() {
         proposed = 0;
-    }
-
-    public void rest() {
-        resting = true;
     }
 
     /** Asks for a protocol level, unless the members have it. */
@@ -121,8 +100,8 @@ public final class MembersOperator implements ChangeRequest.Listener {
             MembersView view = proposer.members(host.localNanos());
             MembershipChange change = view.leads() && view.waitsFor() == null ? changes.apply(view) : null;
             if (change != null) {
-                trace.record("a change of members is asked for: " + change);
-                request = new ChangeRequest(events, host, proposer, change, options.distance(), this);
+                around.trace().record("a change of members is asked for: " + change);
+                request = new ChangeRequest(around.events(), host, proposer, change, options.distance(), this);
                 request.ask();
             }
         }
@@ -130,27 +109,23 @@ public final class MembersOperator implements ChangeRequest.Listener {
 
     @Override
     public @Nullable String objection(Host leader, Membership present, Membership next, long trimmed) {
-        return machines.removals().objection(leader, present, next, trimmed);
+        return new Removals(around).objection(leader, present, next, trimmed);
     }
 
     @Override
     public void proposed(int number) {
         proposed = Math.max(proposed, number);
-        counts.memberChanges++;
-        trace.record("membership " + number + " is proposed");
+        around.faults().memberChanges++;
+        around.trace().record("membership " + number + " is proposed");
     }
 
     @Override
     public void refused(MembershipChange.RefusedException why) {
-        trace.record("no change of members: " + why.getMessage());
+        around.trace().record("no change of members: " + why.getMessage());
     }
 
     private List<Host> all(NodeType type) {
         return machines.hosts().stream().filter(host -> host.type() == type).toList();
-    }
-
-    private <T> T any(List<T> some) {
-        return some.get(random.between(0, some.size() - 1));
     }
 
     private static NodeId nameOf(Host host) {
@@ -161,7 +136,7 @@ public final class MembersOperator implements ChangeRequest.Listener {
         List<Place> put = new ArrayList<>();
         List<NodeId> removed = new ArrayList<>();
         if (random.chance(LOSS)) {
-            loseAStore(any(all(voters)));
+            loseAStore(random.oneOf(all(voters)));
         }
         exchangeVoters(view, put, removed);
         if (voters == NodeType.ACCEPTOR) {
@@ -176,7 +151,7 @@ public final class MembersOperator implements ChangeRequest.Listener {
     }
 
     private void loseAStore(Host host) {
-        events.after(1, () -> {
+        around.events().after(1, () -> {
             if (host.isUp() && machines.mayForget(host)) {
                 machines.crash(host, true, 1);
             }
@@ -199,9 +174,9 @@ public final class MembersOperator implements ChangeRequest.Listener {
         }
         boolean adds = !others.isEmpty() && members.size() < ACCEPTORS_MAX && random.nextBoolean();
         if (adds) {
-            put.add(placeOf(nameOf(any(others)), ""));
+            put.add(placeOf(nameOf(random.oneOf(others)), ""));
         }
-        NodeId chosen = any(members);
+        NodeId chosen = random.oneOf(members);
         if (put.stream().anyMatch(place -> place.node().equals(chosen))) {
             return;
         }
@@ -217,7 +192,7 @@ public final class MembersOperator implements ChangeRequest.Listener {
      * no more until it reports again (rule M21). One that has gone runs on, as one that nobody has switched off yet.
      */
     private void exchange(MembersView view, NodeType type, List<Place> put, List<NodeId> removed) {
-        Host chosen = any(all(type));
+        Host chosen = random.oneOf(all(type));
         NodeId node = nameOf(chosen);
         if (!view.members().nodes().contains(node)) {
             if (type == NodeType.PROPOSER || !emptyIfItMayGo(chosen, view)) {
@@ -249,7 +224,7 @@ public final class MembersOperator implements ChangeRequest.Listener {
         boolean empties = host.isUp() && view.members().number() > 1 && proposed <= view.members().number()
                 && random.chance(0.7);
         if (empties) {
-            events.after(1, () -> machines.empty(host, view.start() - 1));
+            around.events().after(1, () -> machines.empty(host, view.start() - 1));
         }
         return empties;
     }

@@ -10,27 +10,14 @@ import io.synod.simulation.world.Host;
 import java.util.List;
 import java.util.Objects;
 
-/** Tells acceptors that stay out to rejoin, and first empties a store that failed. Continues after the heal. */
-public final class Operator {
-
-    private final EventQueue events;
-    private final SeededRandom random;
-    private final long nanosMean;
-    private final List<HostedRoles> hostedRoles;
-    private final Nemesis.Victim victim;
-
-    /**
-     * @param nanosMean the mean time between two looks; 0 if nobody looks
-     * @param hostedRoles the roles on each host, by its index
-     */
-    public Operator(EventQueue events, SeededRandom random, long nanosMean, List<HostedRoles> hostedRoles,
-            Nemesis.Victim victim) {
-        this.events = events;
-        this.random = random;
-        this.nanosMean = nanosMean;
-        this.hostedRoles = hostedRoles;
-        this.victim = victim;
-    }
+/**
+ * Tells acceptors that stay out to rejoin, and first empties a store that failed. Continues after the heal.
+ *
+ * @param nanosMean the mean time between two looks; 0 if nobody looks
+ * @param hostedRoles the roles on each host, by its index
+ */
+public record Operator(EventQueue events, SeededRandom random, long nanosMean, List<HostedRoles> hostedRoles,
+        Nemesis.Victim victim) {
 
     /** Whether anyone tells acceptors to rejoin. */
     public boolean isActive() {

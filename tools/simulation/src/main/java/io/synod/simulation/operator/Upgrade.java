@@ -2,13 +2,11 @@ package io.synod.simulation.operator;
 
 import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
-import io.synod.protocol.RoleType;
 import io.synod.simulation.fault.Misconfigurations;
 import io.synod.simulation.fault.Nemesis;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.option.MemberOptions;
 import io.synod.simulation.random.SeededRandom;
-import io.synod.simulation.world.EventQueue;
-import io.synod.simulation.world.FaultCounters;
 import io.synod.simulation.world.Host;
 import java.util.BitSet;
 import java.util.List;
@@ -24,30 +22,27 @@ public final class Upgrade {
     private static final long STEP_NANOS_MAX = 1_000_000_000L;
     private static final double GOES_BACK = 0.1;
 
-    private final EventQueue events;
+    private final Surroundings around;
     private final SeededRandom random;
     private final MemberOptions options;
     private final Nemesis.Victim victim;
     private final MembersOperator members;
     private final Misconfigurations misconfigurations;
-    private final FaultCounters counts;
 
     /** The hosts, by index, that start with the new build. */
     private final BitSet installed = new BitSet();
 
     private @Nullable Host forgotten;
     private boolean raising;
-    private boolean resting;
 
-    public Upgrade(EventQueue events, SeededRandom random, MemberOptions options, Nemesis.Victim victim,
-            MembersOperator members, Misconfigurations misconfigurations, FaultCounters counts) {
-        this.events = events;
+    public Upgrade(Surroundings around, SeededRandom random, Nemesis.Victim victim, MembersOperator members,
+            Misconfigurations misconfigurations) {
+        this.around = around;
         this.random = random;
-        this.options = options;
+        this.options = around.options().members();
         this.victim = victim;
         this.members = members;
         this.misconfigurations = misconfigurations;
-        this.counts = counts;
     }
 
     /** Returns what the build speaks that a host starts with. */
@@ -63,19 +58,15 @@ public final class Upgrade {
 
     public void start() {
         if (options.upgradeNanos() > 0) {
-            events.after(options.upgradeNanos(), () -> {
+            around.events().after(options.upgradeNanos(), () -> {
                 forgotten = misconfigurations.errs() ? misconfigurations.pick(_ -> true) : null;
                 step();
             });
         }
     }
 
-    public void rest() {
-        resting = true;
-    }
-
     private void step() {
-        if (resting) {
+        if (around.faulty().isOver()) {
             return;
         }
         List<Host> old =
@@ -83,11 +74,11 @@ public final class Upgrade {
         if (old.isEmpty()) {
             raise();
         } else if (!raising && random.chance(GOES_BACK)) {
-            restart(victim.hosts().get(random.between(0, victim.hosts().size() - 1)), false);
+            restart(random.oneOf(victim.hosts()), false);
         } else {
-            restart(old.get(random.between(0, old.size() - 1)), true);
+            restart(random.oneOf(old), true);
         }
-        events.after(random.between(1, STEP_NANOS_MAX), this::step);
+        around.events().after(random.between(1, STEP_NANOS_MAX), this::step);
     }
 
     private boolean runsNewBuild(Host host) {
@@ -95,8 +86,7 @@ public final class Upgrade {
     }
 
     private void restart(Host host, boolean withNewBuild) {
-        boolean forgets = host.type().hosts(RoleType.ACCEPTOR) && host.disk().isMemory();
-        if (!host.equals(forgotten) && (!host.isUp() || !forgets || victim.mayForget(host))) {
+        if (!host.equals(forgotten) && (!host.isUp() || !host.isForgetful() || victim.mayForget(host))) {
             installed.set(host.index(), withNewBuild);
             if (host.isUp()) {
                 victim.stop(host, random.between(1, STEP_NANOS_MAX));
@@ -114,7 +104,7 @@ public final class Upgrade {
             }
             misconfigurations.made(old, () -> installed.set(old.index()));
         }
-        counts.upgrades += raising ? 0 : 1;
+        around.faults().upgrades += raising ? 0 : 1;
         raising = true;
         members.raiseLevel(NEW_BUILD.highest());
     }

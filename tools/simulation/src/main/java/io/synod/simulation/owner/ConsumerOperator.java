@@ -16,7 +16,6 @@ import io.synod.simulation.random.SeededRandom;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Resets and deletes the owned consumer at random moments, skips its values, and has parked values tried again. */
 final class ConsumerOperator implements Application {
@@ -25,7 +24,6 @@ final class ConsumerOperator implements Application {
     private final ClientHost host;
     private final SeededRandom random;
     private final long nanosMean;
-    private boolean isResting;
 
     ConsumerOperator(OwnedConsumer consumer, ClientHost host, SeededRandom random) {
         this.consumer = consumer;
@@ -36,12 +34,7 @@ final class ConsumerOperator implements Application {
 
     @Override
     public void started() {
-        host.after(1 + random.exponential(nanosMean), () -> {
-            if (!isResting) {
-                act();
-                started();
-            }
-        });
+        host.repeat(nanosMean, random, this::act);
     }
 
     private void act() {
@@ -106,18 +99,5 @@ final class ConsumerOperator implements Application {
         }
         return OperatorCalls.skip(state.parked().size() > 1 ? state.parked().getFirst().fault().position()
                 : new LogPosition(service.log().last(), Short.MAX_VALUE));
-    }
-
-    @Override
-    public void down() {}
-
-    @Override
-    public void rest() {
-        isResting = true;
-    }
-
-    @Override
-    public @Nullable String openCalls() {
-        return null;
     }
 }

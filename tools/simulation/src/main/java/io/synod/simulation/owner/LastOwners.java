@@ -49,7 +49,7 @@ public final class LastOwners {
             run.start(finished < 2);
         }
         consumer.writes.append(host.calls(), "the last writer at " + host.host(),
-                consumer.withValue("s1", List.of(), LogId.UNKNOWN), _ -> {});
+                consumer.writes.withValue("s1", List.of(), LogId.UNKNOWN), _ -> {});
         return "process " + (finished + 1) + " has not moved: " + run;
     }
 }

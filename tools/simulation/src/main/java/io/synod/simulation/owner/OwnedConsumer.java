@@ -17,24 +17,18 @@ import io.synod.node.policy.ownership.OperatorCalls;
 import io.synod.node.policy.ownership.OwnerCalls;
 import io.synod.node.reading.StreamChecks;
 import io.synod.protocol.Ids;
-import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
-import io.synod.protocol.stream.AtomicAppend;
-import io.synod.protocol.stream.Labels;
 import io.synod.simulation.call.ClientHost;
-import io.synod.simulation.call.Payload;
 import io.synod.simulation.call.Reads;
 import io.synod.simulation.call.Writes;
 import io.synod.simulation.learner.Answer;
 import io.synod.simulation.learner.HostedLearner;
 import io.synod.simulation.learner.LearnerHttp;
+import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.random.SeededRandom;
-import io.synod.simulation.world.FaultCounters;
-import io.synod.simulation.world.Trace;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -53,20 +47,15 @@ public final class OwnedConsumer {
     final OwnershipCheck check;
     /** The runs that were granted an epoch, and have not ended. */
     final Set<OwnerRun> holders = new LinkedHashSet<>();
-    private final LearnerHttp http;
-    private final FaultCounters faults;
-    private final Trace trace;
+    private final Surroundings around;
     private int names;
 
-    public OwnedConsumer(History history, LearnerHttp http, Reads reads, Writes writes, OwnershipCheck check,
-            FaultCounters faults, Trace trace) {
+    public OwnedConsumer(Surroundings around, History history, Reads reads, Writes writes, OwnershipCheck check) {
+        this.around = around;
         this.history = history.ownersOf(CONSUMER);
-        this.http = http;
         this.reads = reads;
         this.writes = writes;
         this.check = check;
-        this.faults = faults;
-        this.trace = trace;
     }
 
     /** Puts two instances of the application on a client's host, and on the first host an operator. */
@@ -83,18 +72,13 @@ public final class OwnedConsumer {
     }
 
     void count(Object who, String what) {
-        faults.owners.merge(what, 1L, Long::sum);
-        trace.record(who + ": " + what);
-    }
-
-    static int anyLearner(ClientHost host, SeededRandom random) {
-        List<Integer> learners = host.learners();
-        return learners.get(random.between(0, learners.size() - 1));
+        around.faults().owners.merge(what, 1L, Long::sum);
+        around.trace().record(who + ": " + what);
     }
 
     /** Makes an owner's call. The reply comes outside the rounds of the host. */
     void call(ClientHost host, int learner, ConsumerAction action, long timeoutNanos, Consumer<ConsumerReply> then) {
-        http.call(host.host(), learner, timeoutNanos, service -> ConsumerMessages.viewOf(run(service, action)),
+        around.http().call(host.host(), learner, timeoutNanos, service -> ConsumerMessages.viewOf(run(service, action)),
                 answer -> then.accept(switch (answer) {
                     case Answer.Ok<ConsumerView> ok -> new ConsumerReply.Done(ok.value());
                     case Answer.Failed<ConsumerView> failed -> switch (failed.reason()) {
@@ -128,7 +112,7 @@ public final class OwnedConsumer {
         for (int id = 0; id < learners.end(); id++) {
             if (learners.contains(id) && id != from.learner().id()) {
                 CompletableFuture<Optional<LeaseReceipt>> receipt = new CompletableFuture<>();
-                http.call(from.host(), id, SECOND,
+                around.http().call(from.host(), id, SECOND,
                         peer -> peer.part().calls().quietRenewals().take(List.of(call)).getFirst(),
                         answer -> receipt.complete(answer instanceof Answer.Ok<LeaseReceipt> ok
                                 ? Optional.of(ok.value()) : Optional.empty()));
@@ -141,7 +125,7 @@ public final class OwnedConsumer {
     /** Makes the operator's call that a request chooses at some learner, and runs an action if it succeeds. */
     void operate(ClientHost host, SeededRandom random, String what, LearnerHttp.Request<ConsumerCall> choice,
             Runnable succeeded) {
-        http.call(host.host(), anyLearner(host, random), ANSWER_NANOS, service -> {
+        around.http().call(host.host(), random.oneOf(host.learners()), ANSWER_NANOS, service -> {
             new StreamChecks(service.part()).awaitPresent();
             return service.part().calls().consumerCalls().run(CONSUMER.name(), choice.at(service));
         }, answer -> {
@@ -157,13 +141,5 @@ public final class OwnedConsumer {
         operate(host, random, "reset", service -> OperatorCalls.reset(
                 LogPosition.atStartOf(Math.max(service.log().first(), service.log().last() + 1 - instances))),
                 history.reset());
-    }
-
-    /** Returns an append of some moves and one new value. */
-    Writes.Append withValue(String stream, List<AtomicAppend.Move> moves, LogId log) {
-        String id = writes.newId();
-        AtomicAppend.Value value = new AtomicAppend.Value(new Labels(List.of(stream), Map.of()), Payload.of(id, 0));
-        return new Writes.Append(AtomicAppend.of(false, List.of(value), moves, List.of()), null, log,
-                Write.of(Write.Value.of(id, stream)));
     }
 }

@@ -112,7 +112,7 @@ final class OwnerHandler extends ConsumerLoop<Position, Position> {
     protected List<Position> poll(int countMax) {
         if (unpolled.isEmpty()) {
             Answer<Reads.Page> answer = moves.task.await(then -> consumer.reads.readAsOwner(run.host,
-                    OwnedConsumer.anyLearner(run.host, run.random), OwnedConsumer.CONSUMER, claim.epoch(), read, then));
+                    run.random.oneOf(run.host.learners()), OwnedConsumer.CONSUMER, claim.epoch(), read, then));
             moves.sleep(0);
             onRead(answer);
             moves.sleep(unpolled.isEmpty() ? 2 * OwnerRun.TICK_NANOS : 0);

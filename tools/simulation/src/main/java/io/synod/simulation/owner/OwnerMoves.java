@@ -41,7 +41,7 @@ final class OwnerMoves extends SimulatedCursor {
         long epoch = run.machine.epoch();
         List<AtomicAppend.Move> moves =
                 List.of(new AtomicAppend.Move(OwnedConsumer.CONSUMER.name(), from, to.position(), epoch));
-        Writes.Append append = withResult ? run.consumer.withValue("result-owned", moves, to.log())
+        Writes.Append append = withResult ? run.consumer.writes.withValue("result-owned", moves, to.log())
                 : new Writes.Append(AtomicAppend.of(false, List.of(), moves, List.of()), null, to.log(), null);
         Runnable succeeded = history.move();
         AppendOutcome outcome =

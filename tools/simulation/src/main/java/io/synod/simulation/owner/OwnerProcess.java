@@ -17,7 +17,6 @@ final class OwnerProcess implements Application {
     /** So many of the starts are of a release that knows no epochs. */
     private final double releasedShare;
     private @Nullable OwnerRun run;
-    private boolean isResting;
 
     OwnerProcess(OwnedConsumer consumer, ClientHost host, SeededRandom random) {
         this.consumer = consumer;
@@ -29,24 +28,15 @@ final class OwnerProcess implements Application {
     @Override
     public void started() {
         runLater();
-        strikeLater();
+        host.repeat(FAULT_NANOS_MEAN, random, this::strike);
     }
 
     private void runLater() {
         run = null;
         host.after(1 + random.exponential(RESTART_NANOS_MEAN), () -> {
-            if (!isResting) {
+            if (!host.isResting()) {
                 run = new OwnerRun(consumer, host, random, random.pick(1_000, 1_000, 3_000), true, this::runLater);
                 run.start(!random.chance(releasedShare));
-            }
-        });
-    }
-
-    private void strikeLater() {
-        host.after(1 + random.exponential(FAULT_NANOS_MEAN), () -> {
-            if (!isResting) {
-                strike();
-                strikeLater();
             }
         });
     }
@@ -75,12 +65,6 @@ final class OwnerProcess implements Application {
     /** {@link LastOwners} must get the consumer in whatever state this leaves it. */
     @Override
     public void rest() {
-        isResting = true;
         down();
-    }
-
-    @Override
-    public @Nullable String openCalls() {
-        return null;
     }
 }

@@ -56,7 +56,7 @@ final class OwnerRun {
         this.hasFaults = hasFaults;
         this.ended = ended;
         this.claim = consumer.history.claim(name);
-        this.learner = OwnedConsumer.anyLearner(host, random);
+        this.learner = random.oneOf(host.learners());
         this.pausedUntilNanos = host.nowNanos();
     }
 
@@ -102,13 +102,13 @@ final class OwnerRun {
     void call(ConsumerAction action, Consumer<ConsumerReply> then) {
         if (suffers(MISHAP_SHARE)) {
             host.after(random.logBetween(1_000, 2 * OwnedConsumer.SECOND), () -> consumer.call(host,
-                    OwnedConsumer.anyLearner(host, random), action, OwnedConsumer.SECOND, _ -> {}));
+                    random.oneOf(host.learners()), action, OwnedConsumer.SECOND, _ -> {}));
         }
         consumer.call(host, learner, action, machine.attemptNanos(), sent -> after(0, () -> {
             ConsumerReply reply = suffers(MISHAP_SHARE) ? new ConsumerReply.Unanswered("the answer is lost") : sent;
             lastEvent = reply instanceof ConsumerReply.Done ? lastEvent : reply.why();
             if (reply instanceof ConsumerReply.Unanswered) {
-                learner = OwnedConsumer.anyLearner(host, random);
+                learner = random.oneOf(host.learners());
             }
             then.accept(reply);
         }));

@@ -1,6 +1,7 @@
 package io.synod.simulation.random;
 
 import io.synod.protocol.BitMixer;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
@@ -77,5 +78,10 @@ public final class SeededRandom implements RandomGenerator {
     @SafeVarargs
     public final <T> T pick(T... choices) {
         return choices[between(0, choices.length - 1)];
+    }
+
+    /** Returns an element of a list that is not empty. */
+    public <T> T oneOf(List<T> choices) {
+        return choices.get(between(0, choices.size() - 1));
     }
 }

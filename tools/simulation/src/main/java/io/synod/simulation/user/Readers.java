@@ -6,8 +6,8 @@ import io.synod.simulation.failure.Checks;
 import io.synod.simulation.node.HostedRoles;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.reference.DecidedLog;
-import io.synod.simulation.world.EventQueue;
 import io.synod.simulation.world.Host;
+import io.synod.simulation.world.Phase;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class Readers {
      */
     private record Read(long question, long decided) {}
 
-    private final EventQueue events;
+    private final Phase busy;
     private final SeededRandom random;
     private final long nanosMean;
     private final List<Host> hosts;
@@ -35,15 +35,14 @@ public final class Readers {
     private final Checks checks;
     /** By the id of the learner, in the order in which they began. */
     private final List<ArrayDeque<Read>> open = new ArrayList<>();
-    private boolean resting;
 
     /**
      * @param nanosMean the mean time between two reads; 0 if there are none
      * @param hostedRoles the roles on each host, by its index
      */
-    public Readers(EventQueue events, SeededRandom random, long nanosMean, int learners, List<Host> hosts,
+    public Readers(Phase busy, SeededRandom random, long nanosMean, int learners, List<Host> hosts,
             List<HostedRoles> hostedRoles, DecidedLog log, Checks checks) {
-        this.events = events;
+        this.busy = busy;
         this.random = random;
         this.nanosMean = nanosMean;
         this.hosts = hosts;
@@ -56,19 +55,11 @@ public final class Readers {
     }
 
     public void start() {
-        if (nanosMean > 0) {
-            events.after(1 + random.exponential(nanosMean), () -> {
-                if (!resting) {
-                    read(random.between(0, open.size() - 1));
-                    start();
-                }
-            });
-        }
+        busy.repeat(nanosMean, random, () -> read(random.between(0, open.size() - 1)));
     }
 
-    /** Reads once more at every learner, and then no more. */
+    /** Reads once more at every learner, when users rest. */
     public void rest() {
-        resting = true;
         if (nanosMean > 0) {
             for (int learner = 0; learner < open.size(); learner++) {
                 read(learner);

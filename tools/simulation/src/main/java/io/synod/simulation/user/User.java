@@ -47,7 +47,6 @@ public final class User implements Application {
     private int asking;
     private long streamsFromNanos;
     private boolean isUp;
-    private boolean resting;
 
     public User(ClientHost host, WorkloadOptions load, EventQueue events, SeededRandom random, Writes writes,
             ValueMaker values, AppendMaker appends) {
@@ -74,7 +73,7 @@ public final class User implements Application {
     /** Begins to submit; called once. */
     public void start() {
         events.after(random.exponential(load.intervalNanosMean()), () -> {
-            if (!resting) {
+            if (!host.isResting()) {
                 act();
                 start();
             }
@@ -93,11 +92,6 @@ public final class User implements Application {
         openWithKey = 0;
         openByUrl = 0;
         asking = 0;
-    }
-
-    @Override
-    public void rest() {
-        resting = true;
     }
 
     /**

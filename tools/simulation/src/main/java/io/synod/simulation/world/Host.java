@@ -2,6 +2,7 @@ package io.synod.simulation.world;
 
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
 import io.synod.role.Output;
@@ -37,10 +38,12 @@ public final class Host implements Storage, DatagramSink, OutputSink {
         void send(Packet packet);
 
         /** Whether a commit of this host may fail, so that its store is lost. */
-        boolean mayFail(Host host);
+        default boolean mayFail(Host host) {
+            return false;
+        }
 
         /** Called when a commit begins that takes some time; may schedule a crash during it. */
-        void committing(Host host, long nanos);
+        default void committing(Host host, long nanos) {}
     }
 
     /** An address where nobody is. Any other is that of the node which it is given for. */
@@ -149,6 +152,16 @@ public final class Host implements Storage, DatagramSink, OutputSink {
 
     public VirtualDisk disk() {
         return disk;
+    }
+
+    /** Whether this is the host of a learner or a replica. */
+    public boolean isLearner() {
+        return type.hosts(RoleType.LEARNER) && type != NodeType.CLIENT;
+    }
+
+    /** Whether the host has an acceptor that forgets what it knew whenever the host goes down. */
+    public boolean isForgetful() {
+        return type.hosts(RoleType.ACCEPTOR) && disk.isMemory();
     }
 
     /** Whether a commit failed since the last start. */

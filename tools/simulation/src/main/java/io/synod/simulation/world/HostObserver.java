@@ -10,19 +10,19 @@ import java.util.List;
 public interface HostObserver {
 
     /** A datagram leaves the host; the bytes are valid only during the call. */
-    void sent(Host host, NodeId to, ByteBuffer datagram);
+    default void sent(Host host, NodeId to, ByteBuffer datagram) {}
 
     /** The node has taken a datagram; {@code actedOn} says whether a role was given a message of it. */
-    void received(Host host, Packet packet, boolean actedOn);
+    default void received(Host host, Packet packet, boolean actedOn) {}
 
     /** Writes have become durable, in this order; on volatile storage until the next crash. */
-    void durable(Host host, List<Write> writes);
+    default void durable(Host host, List<Write> writes) {}
 
     /** A commit has failed; the node is about to be told. */
-    void commitFailed(Host host);
+    default void commitFailed(Host host) {}
 
     /** The host has crashed or stopped. */
-    void down(Host host);
+    default void down(Host host) {}
 
     /** A role hands an output to the service around it. */
     void output(Host host, Output output);

@@ -1,61 +1,31 @@
 package io.synod.simulation.world;
 
-/** A datagram in transit. Its copies know of each other whether one was acted on. */
-public final class Packet {
+/**
+ * A datagram in transit. Its copies know of each other whether one was acted on.
+ *
+ * @param isGenuine whether a node sent exactly these bytes; nothing may follow from others
+ */
+public record Packet(SimAddress source, int to, byte[] bytes, boolean isGenuine, Fate fate) {
 
-    private static final class Fate {
+    /** What all copies of a datagram share. */
+    public static final class Fate {
         /** The start of the receiver in which it acted on one of the copies; 0 if it has not. */
         private long actedOnInStart;
     }
 
-    private final SimAddress source;
-    private final int to;
-    private final byte[] bytes;
-    private final boolean genuine;
-    private final Fate fate;
-
-    /**
-     * Creates a datagram.
-     *
-     * @param genuine whether a node sent exactly these bytes
-     */
-    public Packet(SimAddress source, int to, byte[] bytes, boolean genuine) {
-        this(source, to, bytes, genuine, new Fate());
-    }
-
-    private Packet(SimAddress source, int to, byte[] bytes, boolean genuine, Fate fate) {
-        this.source = source;
-        this.to = to;
-        this.bytes = bytes;
-        this.genuine = genuine;
-        this.fate = fate;
+    /** Creates a datagram that has no copies yet. */
+    public Packet(SimAddress source, int to, byte[] bytes, boolean isGenuine) {
+        this(source, to, bytes, isGenuine, new Fate());
     }
 
     /** Returns a copy of this datagram. */
     public Packet copy() {
-        return new Packet(source, to, bytes, genuine, fate);
+        return new Packet(source, to, bytes, isGenuine, fate);
     }
 
     /** Returns this datagram with other bytes. */
     public Packet garbled(byte[] otherBytes) {
         return new Packet(source, to, otherBytes, false);
-    }
-
-    public SimAddress source() {
-        return source;
-    }
-
-    public int to() {
-        return to;
-    }
-
-    public byte[] bytes() {
-        return bytes;
-    }
-
-    /** Whether a node sent exactly these bytes; nothing may follow from others. */
-    public boolean isGenuine() {
-        return genuine;
     }
 
     /** Whether the receiver has acted on this datagram, or on a copy of it, since the given start. */

@@ -8,6 +8,7 @@ public final class SimAddress extends SocketAddress {
     private static final long serialVersionUID = 1L;
 
     private final int host;
+    /** How often the host had changed its address before it got this one. */
     private final int move;
 
     public SimAddress(int host, int move) {
@@ -17,11 +18,6 @@ public final class SimAddress extends SocketAddress {
 
     public int host() {
         return host;
-    }
-
-    /** How often the host had changed its address before it got this one. */
-    public int move() {
-        return move;
     }
 
     @Override

@@ -44,7 +44,7 @@ enum MemberFault {
             case LONG_STUTTER -> stutter(health, victim, 2_000);
             case HUNG_DISK -> {
                 victim.disk().hang(run.nowNanos() + NANOS);
-                LearnerDisk log = Cluster.isLearner(victim) ? run.cluster.learnerStores().ownDisk(victim.id()) : null;
+                LearnerDisk log = victim.isLearner() ? run.cluster.learnerStores().ownDisk(victim.id()) : null;
                 if (log != null) {
                     log.device().hang(run.nowNanos() + NANOS);
                 }
@@ -89,7 +89,7 @@ enum MemberFault {
         if (acceptor != null) {
             host.execute((_, _) -> acceptor.diskNearlyFull(isFull));
         }
-        if (Cluster.isLearner(host)) {
+        if (host.isLearner()) {
             cluster.learnerStores().setFull(host.id(), isFull);
         }
     }
