@@ -224,7 +224,7 @@ final class RemoteNewLog {
                         : "the new log takes no values after " + START_MAX.toSeconds() + " s: " + waitsFor
                                 + " The logs of the services say why, and this command can be run again");
             }
-            progress.state(waitsFor);
+            progress.state("waiting for the new log to start: " + waitsFor);
         }
     }
 

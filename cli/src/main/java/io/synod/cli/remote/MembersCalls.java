@@ -334,7 +334,7 @@ public final class MembersCalls {
                 catchingUp = catchingUp(Roster.find(cluster, calls));
                 surveyedNanos = System.nanoTime();
             }
-            progress.accept(catchingUp + waitsFor);
+            progress.accept("waiting for the change of members: " + catchingUp + waitsFor);
             Pause.millis(LOOK_MILLIS);
         }
     }
