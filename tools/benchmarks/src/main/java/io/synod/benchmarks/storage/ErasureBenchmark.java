@@ -63,7 +63,7 @@ public final class ErasureBenchmark extends TestbedBenchmark {
             Log<byte[]> log = member.log(Codec.BYTES);
             fill(log);
             System.out
-                    .println("| erasure | the learner's store, MB | its sorted files | MB written | ms until complete |"
+                    .println("| erasure | the learner's store, MB | its SST files | MB written | ms until complete |"
                             + "\n|---|---|---|---|---|");
             for (String stream : ERASED) {
                 requireValues(log, stream, ERASED_VALUES);

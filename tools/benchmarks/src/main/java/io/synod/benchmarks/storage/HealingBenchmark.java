@@ -53,7 +53,7 @@ public final class HealingBenchmark extends TestbedBenchmark {
             cluster.warm(new Point(500, 8_192), Span.seconds(Math.ceilDiv(megabytes, 2_000)));
         }
         System.out.println(
-                "| damage | the store, MB | the file, MB | instances healed | MB fetched |\n|---|---|---|---|---|");
+                "| damage | the store, MB | the file, MB | instances repaired | MB fetched |\n|---|---|---|---|---|");
         for (boolean deletes : List.of(false, true)) {
             cluster.start("stop", "learner", 0).await(START_MAX);
             // A pass reaches the oldest file first. What is fetched does not depend on the file's place.
