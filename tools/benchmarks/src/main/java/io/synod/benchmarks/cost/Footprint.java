@@ -17,6 +17,8 @@ final class Footprint {
 
     static final String HEAD = " heap after a collection, MB | resident, MB | threads | open files |";
 
+    private static final Pattern FILLER = Pattern.compile("(\\d+) +(?:\\[L)?jdk\\.internal\\.vm\\.Filler");
+
     private Footprint() {}
 
     /** Returns the cells below {@link #HEAD}. The heap comes last, since it takes a full collection. */
@@ -29,8 +31,17 @@ final class Footprint {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         String histogram = testbed.start("jcmd", List.of(jcmd, Long.toString(pid), "GC.class_histogram"), Map.of())
                 .await(Span.NONE);
-        return String.format(Locale.ROOT, " %.1f | %d | %d | %d |", number("Total +\\d+", histogram) / 1_048_576.0,
+        return String.format(Locale.ROOT, " %.1f | %d | %d | %d |", liveBytes(histogram) / 1_048_576.0,
                 number("VmRSS:", status) >> 10, number("Threads:", status), openFiles);
+    }
+
+    /**
+     * Returns the bytes of the objects in a class histogram. The serial collector leaves up to a twentieth of the old
+     * generation as gaps between them, and the histogram counts those gaps as filler objects.
+     */
+    static long liveBytes(String histogram) throws IOException {
+        return number("Total +\\d+", histogram)
+                - FILLER.matcher(histogram).results().mapToLong(row -> Long.parseLong(row.group(1))).sum();
     }
 
     private static long number(String label, String text) throws IOException {
