@@ -84,6 +84,7 @@ final class TrimRequester {
     private final List<List<Integer>> excludedAt = new ArrayList<>();
 
     private long bytes;
+    private long lastBeforeSlack;
     private long askedAtInstance;
     private long askedAtBytes;
     private long target;
@@ -154,6 +155,8 @@ final class TrimRequester {
         bytes += batchBytes;
         if (instance % MARK_INSTANCES == 0) {
             marks.addLast(new Mark(instance, bytes));
+            // A learner may never ask for a trim, because another learner asks first. Its old marks must go anyway.
+            beforeSlack(instance);
         }
         if (instance - askedAtInstance >= trim.everyInstances() || bytes - askedAtBytes >= trim.everyBytes()) {
             countFrom(instance);
@@ -217,19 +220,18 @@ final class TrimRequester {
     /**
      * Returns a trim point that spares the newest instances. The result is the newest {@link Mark} that is followed by
      * at least {@code slackInstances} instances, or by at least a quarter of {@code everyBytes} bytes. It is 0 if there
-     * is no such mark.
+     * is no such mark. Only the marks after it are kept.
      */
     private long beforeSlack(long instance) {
-        long before = 0;
         for (Iterator<Mark> it = marks.iterator(); it.hasNext(); it.remove()) {
             Mark mark = it.next();
             if (instance - mark.instance() < settings.trim().slackInstances()
                     && bytes - mark.bytes() < settings.trim().everyBytes() / 4) {
                 break;
             }
-            before = mark.instance();
+            lastBeforeSlack = mark.instance();
         }
-        return before;
+        return lastBeforeSlack;
     }
 
     /**
@@ -394,6 +396,11 @@ final class TrimRequester {
      */
     private long durableAt(int learner, BitSet answered) {
         return answered.stream().mapToLong(acceptor -> durable[acceptor][learner]).max().orElse(0);
+    }
+
+    /** Returns how many marks are kept, which must not depend on the length of the log. */
+    int marks() {
+        return marks.size();
     }
 
     long nextDeadlineNanos() {

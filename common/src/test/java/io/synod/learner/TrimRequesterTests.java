@@ -66,6 +66,20 @@ class TrimRequesterTests {
                 .containsExactly(trim(384), trim(896));
     }
 
+    /** With several learners, the first one usually asks for every trim. */
+    @Test
+    void aLearnerThatNeverHasToAskKeepsMarksOnlyForTheSlack() {
+        TrimRequester requester =
+                new TrimRequester(LearnerHarness.settings(3, 2).withTrim(trimming(true, 500, 1L << 30, 128)));
+        for (long instance = 1; instance <= 64_000; instance++) {
+            requester.delivered(instance, 100, 0);
+            if (instance % 400 == 0) {
+                requester.onTrimPoint(instance - 128, instance);
+            }
+        }
+        assertThat(requester.marks()).isEqualTo(2);
+    }
+
     /** Sends the beacon of an acceptor that has accepted up to instance 300. */
     private static void beacon(LearnerHarness harness, long trimPoint, boolean nearlyFull) {
         harness.say(1, new AcceptorBeacon(LearnerHarness.STORE, LearnerHarness.LOG, AcceptorBeacon.Status.VOTING,
