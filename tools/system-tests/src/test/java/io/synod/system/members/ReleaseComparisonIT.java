@@ -121,6 +121,9 @@ class ReleaseComparisonIT {
         Set<String> facts = new TreeSet<>();
         try (ProcessCluster cluster = ProcessCluster.up(synod, "--replicas", "1");
                 HttpClient http = HttpClient.newHttpClient()) {
+            // The first scrub ends some seconds after the start, and adds a field. Version 0.4.0 has no scrub.
+            Await.until("the first scrub has ended", Duration.ofSeconds(60),
+                    () -> cluster.paxos("replica-0").at("/history/scrub/passes").asLong(1) > 0);
             for (String request : REQUESTS.lines().toList()) {
                 if (request.endsWith("/prometheus")) {
                     Await.until("the consumer has its metrics", Duration.ofSeconds(30), () -> cluster
