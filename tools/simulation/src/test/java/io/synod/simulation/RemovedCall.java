@@ -81,7 +81,8 @@ public final class RemovedCall implements AutoCloseable {
     }
 
     static byte[] codeOf(Class<?> type) throws IOException {
-        try (InputStream in = Objects.requireNonNull(type.getResourceAsStream(type.getSimpleName() + ".class"))) {
+        String file = "/" + type.getName().replace('.', '/') + ".class";
+        try (InputStream in = Objects.requireNonNull(type.getResourceAsStream(file), file)) {
             return in.readAllBytes();
         }
     }
