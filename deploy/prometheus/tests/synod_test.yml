@@ -637,6 +637,9 @@ tests:
       - series: 'paxos_member_sick{instance="replica-1",cause="lag"}'
         values: '0x5 1x3 0'
     alert_rule_test:
+      - eval_time: 25s
+        alertname: SynodMemberSick
+        exp_alerts: []
       - eval_time: 40s
         alertname: SynodMemberSick
         exp_alerts:
