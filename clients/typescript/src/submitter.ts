@@ -71,9 +71,9 @@ export class Submitter {
 
   async #post(origin: string, body: string, key: string, signal: AbortSignal, onSend: () => void): Promise<Place> {
     const headers = { 'Content-Type': 'application/json', 'Idempotency-Key': key };
-    onSend();
     const url = `${origin}/api/appends`;
-    return bodyOf(await this.cluster.transport.request({ method: 'POST', url, headers, body, signal })) as Place;
+    const answer = await this.cluster.transport.request({ method: 'POST', url, headers, body, signal, onSend });
+    return bodyOf(answer) as Place;
   }
 
   close(): void {

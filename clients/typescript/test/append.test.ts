@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { test } from 'node:test';
 import {
   AuthError, bytes, ConflictError, InvalidRequestError, labeled, NotSubmittedError, OtherLogError, text,
@@ -81,6 +82,19 @@ for (const key of [undefined, 'own']) {
     await assert.rejects(second.append(1, { key }), NotSubmittedError);
   });
 }
+
+test('an append with its own key is not submitted if it ends while it connects', async (t) => {
+  const { a, b, open } = await mockCluster(t);
+  const log = await open();
+  a.kill();
+  b.kill();
+  await assert.rejects(log.stream().read({ signal: AbortSignal.timeout(100) }));
+  const abort = new AbortController();
+  const abortSoon = () => process.nextTick(() => abort.abort());
+  subscribe('net.client.socket', abortSoon);
+  t.after(() => unsubscribe('net.client.socket', abortSoon));
+  await assert.rejects(log.append(1, { key: 'k', signal: abort.signal }), NotSubmittedError);
+});
 
 test('a hung host is left after a second, and later calls avoid it', async (t) => {
   const { mock, a, open } = await mockCluster(t);
