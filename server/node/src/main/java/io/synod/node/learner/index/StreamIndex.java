@@ -304,6 +304,12 @@ public final class StreamIndex implements AutoCloseable {
                 (opened, indexed) -> opened.forEachEntryIn(first, last, consumer));
     }
 
+    /** Returns whether the index has an instance, even if the log has dropped that instance since. */
+    public boolean hasSeen(long instance) {
+        return ask(indexed -> instance < indexed.end().instance(), false,
+                (opened, indexed) -> !opened.beginsAfter(instance));
+    }
+
     /** Returns the last instance that is indexed; 0 if none is. */
     public long lastIndexed() {
         return ask(any -> true, 0L, (opened, indexed) -> indexed.end().instance() - 1);

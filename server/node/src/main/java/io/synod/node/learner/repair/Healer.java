@@ -78,8 +78,9 @@ final class Healer {
             if (isEarlier) {
                 erasures.index().onGrowing();
             }
+            boolean mayBeIndexed = !isEarlier || erasures.index().hasSeen(step.range().last());
             boolean isStored = step.isHole() ? store.prependHole(step.range())
-                    : !part.instances().isEmpty() && store.fill(erasures.cleaned(part));
+                    : !part.instances().isEmpty() && store.fill(erasures.cleaned(part, mayBeIndexed));
             if (isStored) {
                 erasures.log().forgetCachedStreams();
                 instances.addAndGet(part.instances().size());
