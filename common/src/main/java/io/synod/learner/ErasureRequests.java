@@ -72,7 +72,7 @@ final class ErasureRequests {
                 request.instance = state.position();
                 request.sendNanos = Long.MAX_VALUE;
             }
-            if (request.instance > 0 && !state.erasureMark().isBefore(request.instance)) {
+            if (request.instance > 0 && !state.erasureMark().holdsUp(request.instance)) {
                 it.remove();
                 effects.output(new ErasureOutcome(request.number, ErasureOutcome.Kind.DELIVERED, request.instance));
             }

@@ -12,6 +12,7 @@ import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.protocol.SessionId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.entry.BatchOutline;
@@ -27,10 +28,14 @@ import io.synod.protocol.message.LearnerRegistered;
 import io.synod.protocol.message.PurgeRequest;
 import io.synod.protocol.message.Purged;
 import io.synod.protocol.message.Report;
+import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Labels;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Rules E1 and E5 at a learner. */
+/** Rules E1, E5 and E13 at a learner. */
 class LearnerErasureTests {
 
     private static final LearnerSettings SETTINGS = LearnerHarness.settings(3, 2);
@@ -118,6 +123,34 @@ class LearnerErasureTests {
         assertThat(harness.outputs(ErasureOutcome.class)).containsExactly(outcome);
         assertThat(harness.outputs).containsSubsequence(harness.outputs(Delivered.class).getFirst(), outcome);
         assertThat(harness.sent(EraseRequest.class)).isEmpty();
+    }
+
+    @Test
+    void e13AnErasureWaitsForAMarkThatAnEarlierMoveMayCreate() {
+        begin(Levels.ERASURE_MARK);
+        deliver(new EntryWriter(0).open(new LogEntry.OpenSession(1, 2, 100)).take());
+        append(1, AtomicAppend.of(false,
+                List.of(new AtomicAppend.Value(new Labels(List.of("s"), Map.of()), Bytes.EMPTY)), List.of(),
+                List.of(new AtomicAppend.Condition("s", new LogPosition(2, 0)))).withMark(0));
+        AtomicAppend creation = dueMove();
+        request(4);
+        deliver(batchOf(ERASURE));
+        append(2, creation);
+        assertThat(learner.logState().erasureMark().at()).isEqualTo(new LogPosition(3, 0));
+        assertThat(harness.outputs(ErasureOutcome.class)).isEmpty();
+
+        append(3, dueMove());
+        assertThat(harness.outputs(ErasureOutcome.class))
+                .containsExactly(new ErasureOutcome(4, ErasureOutcome.Kind.DELIVERED, 4));
+    }
+
+    private AtomicAppend dueMove() {
+        return Objects.requireNonNull(learner.logState().erasureMark().dueMove());
+    }
+
+    private void append(long number, AtomicAppend append) {
+        deliver(new EntryWriter(0).keyedValue(new SessionId(2, 0), number, AtomicAppend.STAND_IN_KEY, append.toBytes())
+                .take());
     }
 
     @Test

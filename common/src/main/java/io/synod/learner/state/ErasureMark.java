@@ -32,6 +32,14 @@ public record ErasureMark(LogPosition at, long lastErasure, long position, boole
         return !at.isNowhere() && at.instance() < instance;
     }
 
+    /**
+     * Returns whether an erasure in an instance must wait for the mark. A mark that is wanted may be created by a move
+     * from before the erasure.
+     */
+    public boolean holdsUp(long instance) {
+        return isBefore(instance) || isPossible && isWanted;
+    }
+
     /** Returns the instance up to which no erasure waits for the mark. */
     public long passed() {
         return isBefore(lastErasure) ? at.instance() : Long.MAX_VALUE;
