@@ -12,24 +12,33 @@ import io.synod.protocol.membership.Memberships;
  */
 public final class IncompatibleNodeException extends RuntimeException {
 
-    private IncompatibleNodeException(String message) {
+    private final boolean isOfAnotherLog;
+
+    private IncompatibleNodeException(boolean isOfAnotherLog, String message) {
         super(message, null, false, false); // a stack trace would not help the operator
+        this.isOfAnotherLog = isOfAnotherLog;
+    }
+
+    /** Returns whether the cluster goes on in a log that may lack the node's instances. */
+    public boolean isOfAnotherLog() {
+        return isOfAnotherLog;
     }
 
     static IncompatibleNodeException ofLevel(int level, Levels levels) {
-        return new IncompatibleNodeException("the cluster speaks protocol level " + level + ", and this build speaks "
-                + levels.inWords() + ": use a version of Synod that speaks level " + level);
+        return new IncompatibleNodeException(false, "the cluster speaks protocol level " + level
+                + ", and this build speaks " + levels.inWords() + ": use a version of Synod that speaks level "
+                + level);
     }
 
     static IncompatibleNodeException ofQuorums(Quorums formed, Quorums configured) {
-        return new IncompatibleNodeException("the log was formed by " + text(formed)
+        return new IncompatibleNodeException(false, "the log was formed by " + text(formed)
                 + ", and this node is configured with "
                 + text(configured) + ": give it the same paxos.cluster.acceptors (or replicas) and paxos.quorum.*");
     }
 
     static IncompatibleNodeException ofContinuation(Memberships log, Continuation configured) {
         String after = log.number() > 2 ? "" : " after instance " + (log.previousStart() - 1);
-        return new IncompatibleNodeException("log " + log.logId() + " continues "
+        return new IncompatibleNodeException(true, "log " + log.logId() + " continues "
                 + (log.continues().isKnown() ? "log " + log.continues() + after : "no other")
                 + ", and this node is configured with paxos.cluster.continues=" + configured
                 + ": give every service the same value");
@@ -37,7 +46,7 @@ public final class IncompatibleNodeException extends RuntimeException {
 
     /** @param successor unknown if the node only remembers the end */
     static IncompatibleNodeException ofEndedLog(LogId ended, LogId successor) {
-        return new IncompatibleNodeException("this node's store is of log " + ended + ", which has ended: "
+        return new IncompatibleNodeException(true, "this node's store is of log " + ended + ", which has ended: "
                 + (successor.isKnown() ? "log " + successor : "another log") + " has taken over. Stop this node for"
                 + " good, or empty its directory and add it to the members again. Only if the new log is lost, delete"
                 + " the file store/ended-" + ended + " in each of this node's data directories, and restart the node");

@@ -318,11 +318,12 @@ public final class LearnerPart implements RolePart {
      * Returns the newest checkpoint of a name; null if there is none. If another learner has a newer checkpoint of an
      * object, that checkpoint is copied first (rule O2).
      *
-     * @throws IOException if this learner has not joined the others yet, or if it lacks both a checkpoint and the
-     *     beginning of the log, and a learner that may have the checkpoint does not give it
+     * @throws IOException if this learner has not joined the others yet or is left out, or if it lacks both a
+     *     checkpoint and the beginning of the log, and a learner that may have the checkpoint does not give it
      */
     public @Nullable Checkpoint checkpointToBeginAt(String name) throws IOException, InterruptedException {
-        String doubt = fetcher == null ? null : fetcher.refresh(List.of(name));
+        String leftOut = log.availability().leftOut();
+        String doubt = leftOut != null || fetcher == null ? leftOut : fetcher.refresh(List.of(name));
         if (doubt != null) {
             throw new IOException(doubt);
         }

@@ -13,6 +13,7 @@ import io.synod.node.learner.log.LogSources;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.protocol.Levels;
 import io.synod.protocol.membership.Continuation;
+import io.synod.runtime.IncompatibleNodeException;
 import org.jspecify.annotations.Nullable;
 
 /** A learner's delivered log, with the checkpoints and the index that lie beside its store. */
@@ -34,6 +35,9 @@ record OpenedLog(LearnerStorage storage, DeliveredLog log, @Nullable CheckpointS
         // A node that has failed delivers nothing more, and its readers must not take the log for merely idle.
         host.loop().whenEnded(() -> {
             Throwable failure = host.loop().failure();
+            if (failure instanceof IncompatibleNodeException incompatible && incompatible.isOfAnotherLog()) {
+                availability.leaveOut("a recovery has left this learner out: " + incompatible);
+            }
             if (failure != null) {
                 availability.stop("the learner has failed: " + failure.getMessage(), availability.isSuspect());
             }

@@ -2,12 +2,15 @@ package io.synod.node.newlog;
 
 import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.node.InProcessCluster;
 import io.synod.node.ServerNode;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeType;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EndedLogNotesTests {
 
     private static final List<String> LEFT_OUT = List.of("replica-1", "replica-2");
+    private static final String LEFT = "has left this learner out";
+    private static final String SNAPSHOT = ObjectLayout.checkpointName(ObjectLayout.SNAPSHOTS, "locks");
 
     @TempDir
     private Path directory;
@@ -37,10 +42,17 @@ class EndedLogNotesTests {
         return end;
     }
 
+    /** The former log's snapshots of objects would keep every new copy out of the present log (rule O2). */
     private static void awaitEnd(InProcessCluster cluster, LogId log) {
         for (String name : LEFT_OUT) {
             until(() -> cluster.node(name).loop().failure() != null);
             assertThat(cluster.node(name).loop().failure()).hasMessageContaining("log " + log + ", which has ended");
+            LearnerPart learner = cluster.node(name).learner();
+            until(() -> learner.log().availability().stopped() != null);
+            assertThatThrownBy(() -> learner.calls().checkpoints().latest(SNAPSHOT)).hasMessageContaining(LEFT);
+            assertThatThrownBy(() -> learner.checkpointToBeginAt(SNAPSHOT)).hasMessageContaining(LEFT);
+            assertThatThrownBy(() -> learner.calls().checkpoints().latest("mine"))
+                    .hasMessageContaining("no checkpoint");
         }
     }
 
@@ -68,7 +80,6 @@ class EndedLogNotesTests {
             awaitEnd(cluster, end.log());
             for (String name : LEFT_OUT) {
                 assertThat(cluster.node(name).loop().rounds()).isZero();
-                until(() -> cluster.node(name).learner().log().availability().stopped() != null);
                 cluster.stop(name);
             }
         }

@@ -206,6 +206,11 @@ public final class CheckpointCalls {
 
     /** Returns the newest checkpoint of a name. */
     public Checkpoint latest(String name) {
+        // A copy begins at the highest instance that any learner names, and the cluster's log may lack this one.
+        String leftOut = log.availability().leftOut();
+        if (leftOut != null && ObjectLayout.isCheckpointOfObject(name)) {
+            throw ProblemException.unavailable(leftOut);
+        }
         return found(store(name).newest(name), name, "");
     }
 

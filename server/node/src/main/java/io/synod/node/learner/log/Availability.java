@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class Availability {
 
     enum Cause {
-        STOPPED, SUSPECT, NO_MEMBER, NO_ROOM, CUT_OFF, CLOSING
+        STOPPED, SUSPECT, LEFT_OUT, NO_MEMBER, NO_ROOM, CUT_OFF, CLOSING
     }
 
     private final Waiters waiters;
@@ -38,6 +38,16 @@ public final class Availability {
     public void stop(String why, boolean isSuspect) {
         set(Cause.SUSPECT, isSuspect ? why : null);
         set(Cause.STOPPED, why);
+    }
+
+    /** Says that the cluster goes on in another log, without this learner. */
+    public void leaveOut(String why) {
+        set(Cause.LEFT_OUT, why);
+    }
+
+    /** Returns why the learner's log is not the cluster's any more; null if nobody has said so. */
+    public @Nullable String leftOut() {
+        return causes().get(Cause.LEFT_OUT);
     }
 
     /** Says why the learner is no member, or with null that it is one. Readers see no member as stopped. */
