@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamUpdater implements Application {
 
+    /** Only updates write to this stream, so a history of it often stays the newest. */
+    public static final String QUIET_STREAM = "updated";
+
     private static final long INTERVAL_NANOS_MIN = 50_000_000L;
     private static final long INTERVAL_NANOS_MAX = 1_000_000_000L;
 
@@ -52,7 +55,7 @@ public final class StreamUpdater implements Application {
         this.reads = reads;
         this.writes = writes;
         this.random = random;
-        this.stream = random.nextBoolean() ? "s1" : "updated";
+        this.stream = random.nextBoolean() ? "s1" : QUIET_STREAM;
         this.intervalNanosMean = random.logBetween(INTERVAL_NANOS_MIN, INTERVAL_NANOS_MAX);
     }
 
