@@ -78,6 +78,13 @@
       <artifactId>micrometer-tracing-bridge-brave</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The test with a cluster finds the cluster's processes as the commands do. -->
+    <dependency>
+      <groupId>io.synod</groupId>
+      <artifactId>synod-cli</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
     <!-- For the build order alone: that module compiles one of the tests. -->
     <dependency>
       <groupId>io.synod</groupId>
@@ -162,6 +169,7 @@
               <!-- These tests have no tag and are quick, so they run with any area. -->
               <groups>any() | none()</groups>
               <testClassesDirectory>${synod.root}/library/spring-boot-starter/target/test-classes</testClassesDirectory>
+              <workingDirectory>${synod.root}/library/spring-boot-starter</workingDirectory>
             </configuration>
           </execution>
           <execution>
