@@ -19,6 +19,8 @@ import io.synod.system.support.http.Browser;
 import io.synod.system.support.http.Guarded;
 import io.synod.torture.DatagramDrop;
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +71,7 @@ class ConsoleIT {
     }
 
     @Test
-    void theConsoleSaysWhichLearnerIsBehindAndThatFullAcceptorsRefuseValues() {
+    void theConsoleSaysWhichLearnerIsBehindAndThatFullAcceptorsRefuseValues() throws IOException {
         Requirement.CHROMIUM.orSkip(getClass(), Browser.isPossible());
         Requirement.FIREWALL.orSkip(getClass(), DatagramDrop.isPossible());
         Synod synod = new Synod(directory, Map.of("PAXOS_ACCEPTOR_STOREDINSTANCESMAX", "6000",
@@ -81,13 +83,20 @@ class ConsoleIT {
             verdict(browser, "Healthy.");
             Synod.Running load;
             try (DatagramDrop cut = DatagramDrop.to(cluster.udpPort("learner-1"))) {
-                load = synod.startWithPipe("client", "-o", "50", "--duration", "40s");
+                // A load could fill the acceptors within the seconds that the learner takes to call itself sick.
+                Synod.Running submit = synod.startWithPipe("submit", "-q");
+                try (Writer lines = submit.process().outputWriter(StandardCharsets.UTF_8)) {
+                    lines.write("v\n".repeat(3_000));
+                }
+                submit.await(SOON).requireOk();
                 verdict(browser, "Behind.");
-                assertThat(browser.text("#verdict")).contains("learner-1 lacks", "The others deliver as usual.");
+                assertThat(browser.text("#verdict")).containsPattern("learner-1 .*lacks [23],\\d{3} instances")
+                        .contains("The others deliver as usual.");
                 picture(browser, "learner-behind");
+                load = synod.startWithPipe("client", "-o", "50", "--duration", "40s");
                 verdict(browser, "Overloaded.");
-                assertThat(browser.text("#verdict")).contains("Acceptors have no room (", "new values are refused",
-                        "learner-1 lacks");
+                assertThat(browser.text("#verdict")).contains("Acceptors have no room (", "new values are refused")
+                        .containsPattern("learner-1 .*lacks [56],\\d{3} instances");
                 browser.type("s", "no room for this", Keys.ENTER);
                 browser.await("the page says that the value is not taken", SOON,
                         "document.getElementById('submitted').textContent.includes('certainly not submitted')");
