@@ -88,6 +88,21 @@ public final class StreamIndex implements AutoCloseable {
         }
     }
 
+    /**
+     * Has the instances after the log's end indexed again, for a store that has lost them. They may come back with
+     * copies that were erased when the index saw them. Neither the index nor the learner may have started.
+     */
+    public void rewind() {
+        if (follower != null) {
+            try (IndexEngine engine = follower.openEngine()) {
+                new IndexTable(engine).rewindTo(log.last() + 1);
+            } catch (IOException e) {
+                logger.warn("The index of streams cannot be read, and is made again: {}", e.toString());
+                follower.rebuild();
+            }
+        }
+    }
+
     /** Returns whether this process or an earlier one has indexed the log, because somebody has asked for streams. */
     public boolean isUsed() {
         return follower != null && follower.exists();
