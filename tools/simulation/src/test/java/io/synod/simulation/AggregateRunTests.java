@@ -44,7 +44,7 @@ class AggregateRunTests {
         return Stream.of(
                 Arguments.of("sends no guard", machine, "AggregateMachine.isGuarded", ERASED),
                 Arguments.of("acknowledges an erasure before the mark moves",
-                        Class.forName("io.synod.learner.ErasureRequests"), "ErasureMark.isBefore", "before the mark"),
+                        Class.forName("io.synod.learner.ErasureRequests"), "ErasureMark.holdsUp", "before the mark"),
                 Arguments.of("overlooks which streams are erased", ErasedStreams.class, "AtomicLongArray.get", ERASED),
                 Arguments.of("continues a state across an erasure", machine, "ReadResult.mayPassErasure", ERASED),
                 Arguments.of("declines on a kept state", AggregateMachine.Command.class, "KeptState.predates", STALE),
