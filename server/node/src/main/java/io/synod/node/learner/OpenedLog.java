@@ -11,12 +11,9 @@ import io.synod.node.learner.log.Availability;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSources;
 import io.synod.node.learner.repair.Scrubber;
-import io.synod.node.learner.storage.StoreCopies;
 import io.synod.protocol.Levels;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.IncompatibleNodeException;
-import java.io.IOException;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** A learner's delivered log, with the checkpoints and the index that lie beside its store. */
@@ -50,21 +47,9 @@ record OpenedLog(LearnerStorage storage, DeliveredLog log, @Nullable CheckpointS
                         settings.checkpointsKept(), log::logId, log::last, () -> host.newest().level(),
                         () -> storage.store().freeBytes() - settings.freeBytesMin(),
                         platform.scheduler()::currentTimeMillis, former);
-        StreamIndex index =
+        return new OpenedLog(storage, log, checkpoints,
                 new StreamIndex(log, settings.isDurable() ? settings.directory().resolve(StreamIndex.DIRECTORY) : null,
-                        platform.indexEngine(), platform.scheduler());
-        if (index.isUsed() && mayHaveGoneBack(log, settings.directory())) {
-            index.rewind();
-        }
-        return new OpenedLog(storage, log, checkpoints, index);
-    }
-
-    private static boolean mayHaveGoneBack(DeliveredLog log, Path data) {
-        try {
-            return log.last() == 0 || !StoreCopies.remnantsIn(data).isEmpty();
-        } catch (IOException e) {
-            return true;
-        }
+                        platform.indexEngine(), platform.scheduler()));
     }
 
     /** Opens the index of idempotency keys. The scrub must not have begun in this process. */

@@ -234,25 +234,6 @@ final class IndexTable {
         engine.commit();
     }
 
-    /** Goes back to an instance or an earlier one, durably. Entries that stay beyond the new end are still true. */
-    void rewindTo(long instance) throws IOException {
-        Progress was = progress();
-        if (was == null || was.end.instance <= instance) {
-            return;
-        }
-        Totals end;
-        try (Cursor cursor = engine.cursor()) {
-            cursor.seekForPrev(key(TOTALS, instance));
-            // A table that ends before the log's beginning is made again.
-            end = Objects.requireNonNullElse(totalsAt(cursor), new Totals(0, 0, 0));
-        }
-        for (byte kind : new byte[] {SEGMENT, TOTALS, ENTRY, UNDELIVERED}) {
-            engine.deleteRange(key(kind, end.instance + 1), key(kind, Long.MAX_VALUE));
-        }
-        commit(new Progress(was.log, was.first, end, 0, was.copiesFrom));
-        engine.flush();
-    }
-
     /** Drops the segments that have only instances before this one. */
     void dropBefore(long instance) throws IOException {
         Long kept = segments.floor(instance);
@@ -434,15 +415,11 @@ final class IndexTable {
     Totals totalsFrom(long instance) throws IOException {
         try (Cursor cursor = engine.cursor()) {
             cursor.seek(key(TOTALS, instance));
-            return totalsAt(cursor);
+            if (!isAt(cursor, TOTALS)) {
+                return null;
+            }
+            ByteBuffer in = ByteBuffer.wrap(cursor.value());
+            return new Totals(numberAt(cursor), in.getLong(), in.getLong());
         }
-    }
-
-    private static @Nullable Totals totalsAt(Cursor cursor) throws IOException {
-        if (!isAt(cursor, TOTALS)) {
-            return null;
-        }
-        ByteBuffer in = ByteBuffer.wrap(cursor.value());
-        return new Totals(numberAt(cursor), in.getLong(), in.getLong());
     }
 }

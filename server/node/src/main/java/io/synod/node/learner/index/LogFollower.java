@@ -98,11 +98,6 @@ final class LogFollower<T> implements AutoCloseable {
         }
     }
 
-    /** Opens the table for the caller's thread. The task must not have started. */
-    IndexEngine openEngine() throws IOException {
-        return opener.open(directory);
-    }
-
     /** Has the table made again. It answers no question meanwhile. */
     void rebuild() {
         isOutdated = true;

@@ -88,21 +88,6 @@ public final class StreamIndex implements AutoCloseable {
         }
     }
 
-    /**
-     * Has the instances after the log's end indexed again, for a store that has lost them. They may come back with
-     * copies that were erased when the index saw them. Neither the index nor the learner may have started.
-     */
-    public void rewind() {
-        if (follower != null) {
-            try (IndexEngine engine = follower.openEngine()) {
-                new IndexTable(engine).rewindTo(log.last() + 1);
-            } catch (IOException e) {
-                logger.warn("The index of streams cannot be read, and is made again: {}", e.toString());
-                follower.rebuild();
-            }
-        }
-    }
-
     /** Returns whether this process or an earlier one has indexed the log, because somebody has asked for streams. */
     public boolean isUsed() {
         return follower != null && follower.exists();
@@ -317,12 +302,6 @@ public final class StreamIndex implements AutoCloseable {
     public boolean forEachStreamIn(long first, long last, ObjLongConsumer<Bytes> consumer) {
         return ask(indexed -> last < indexed.end().instance(), false,
                 (opened, indexed) -> opened.forEachEntryIn(first, last, consumer));
-    }
-
-    /** Returns whether the index has an instance, even if the log has dropped that instance since. */
-    public boolean hasSeen(long instance) {
-        return ask(indexed -> instance < indexed.end().instance(), false,
-                (opened, indexed) -> !opened.beginsAfter(instance));
     }
 
     /** Returns the last instance that is indexed; 0 if none is. */

@@ -76,25 +76,20 @@ public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIn
     /**
      * Returns the instances of a part as they are after all erasures that this learner has delivered.
      *
-     * @param mayBeIndexed whether the index may have seen this learner's former records of these instances
      * @throws IOException if some of those erasures are not known
      */
-    List<Delivered> cleaned(LogPart part, boolean mayBeIndexed) throws IOException, InterruptedException {
-        List<Bytes> undelivered =
-                part.instances().stream().flatMap(one -> StreamCopies.undeliveredIn(one).stream()).distinct().toList();
-        // Learners erase undelivered copies up to different horizons. The index may lack a copy that only the source
-        // has kept, and then no later pass would find that copy. So the source's erasures are applied again.
-        long after = mayBeIndexed && !undelivered.isEmpty() ? 0 : part.erasedThrough();
+    List<Delivered> cleaned(LogPart part) throws IOException, InterruptedException {
         // An erasure that is delivered later gets a pass of its own, which follows this job.
-        if (!log.erasures().hasAnyFrom(after + 1)) {
+        if (!log.erasures().hasAnyFrom(part.erasedThrough() + 1)) {
             return part.instances();
         }
         Horizon horizon = horizon();
-        Erasures erasures = between(after, horizon.instance, part);
+        Erasures erasures = since(part, horizon.instance);
         ErasurePass pass = new ErasurePass(erasures, horizon.instance, horizon.buffered);
         // Only later instances say whether a copy is needed that its own instance does not deliver.
-        StreamCopies later =
-                index.copiesOf(undelivered.stream().filter(erasures.streams()::contains).toList(), horizon.instance);
+        StreamCopies later = index.copiesOf(part.instances().stream()
+                .flatMap(one -> StreamCopies.undeliveredIn(one).stream()).filter(erasures.streams()::contains)
+                .distinct().toList(), horizon.instance);
         for (long at = later.previous(); at > part.instances().getLast().instance(); at = later.previous()) {
             Delivered stored = read(at, erasures);
             if (stored != null) {
@@ -108,13 +103,13 @@ public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIn
         return cleaned.reversed();
     }
 
-    /** Returns the erasures of a part's streams in a range. Only those that its source has made may be missing. */
-    private Erasures between(long start, long horizon, LogPart part) throws IOException {
+    /** Returns those erasures of a part's streams that its source has not carried out. */
+    private Erasures since(LogPart part, long horizon) throws IOException {
         Set<Bytes> streams = streamsIn(part);
         Erasures erasures = log.erasures().upTo(0);
-        for (long after = start; after < horizon;) {
+        for (long after = part.erasedThrough(); after < horizon;) {
             KeptErasures.Page page = record.page(after, SPANS_A_PAGE);
-            if (page.gaps().stream().anyMatch(gap -> gap.through() > part.erasedThrough())) {
+            if (!page.gaps().isEmpty()) {
                 throw new IOException("the source has carried out erasures only up to instance " + part.erasedThrough()
                         + ", and this learner's list of the later ones has a gap, so erased values could come back");
             }

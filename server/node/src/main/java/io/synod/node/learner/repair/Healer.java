@@ -78,9 +78,8 @@ final class Healer {
             if (isEarlier) {
                 erasures.index().onGrowing();
             }
-            boolean mayBeIndexed = !isEarlier || erasures.index().hasSeen(step.range().last());
             boolean isStored = step.isHole() ? store.prependHole(step.range())
-                    : !part.instances().isEmpty() && store.fill(erasures.cleaned(part, mayBeIndexed));
+                    : !part.instances().isEmpty() && store.fill(erasures.cleaned(part));
             if (isStored) {
                 erasures.log().forgetCachedStreams();
                 instances.addAndGet(part.instances().size());

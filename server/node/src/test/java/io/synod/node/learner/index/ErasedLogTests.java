@@ -37,8 +37,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDB;
 
 /** What the delivered log, its index and its checkpoints do for an erasure. */
@@ -167,39 +165,6 @@ class ErasedLogTests {
         }
         try (StreamIndex index = IndexRig.index(log, directory)) {
             assertThat(all(index.copiesOf(Set.of(ANN), 8))).containsExactly(7L, 5L, 4L, 2L);
-        }
-    }
-
-    /** With values before the copies, the index has totals to go back to. Otherwise it is made again. */
-    @ParameterizedTest
-    @ValueSource(ints = {0, 300})
-    void e3AnIndexThatHasSeenErasedCopiesFindsThemWhenTheyComeBack(int before) throws Exception {
-        for (int number = 1; number <= before + 1; number++) {
-            write(number, "delivered", "bob");
-        }
-        long kept = log.last();
-        write(1, "a duplicate", "ann");
-        eraseAnn();
-        DeliveredLog cleaned = Logs.inMemory(4_096, 100_000_000);
-        DeliveredLog goneBack = Logs.inMemory(4_096, 100_000_000);
-        cleaned.nameLog(LOG);
-        goneBack.nameLog(LOG);
-        for (long instance = 1; instance <= kept; instance++) {
-            cleaned.append(Objects.requireNonNull(log.unmasked(instance)));
-            goneBack.append(Objects.requireNonNull(log.unmasked(instance)));
-        }
-        Delivered duplicate = Objects.requireNonNull(log.unmasked(kept + 1));
-        ErasurePass pass = new ErasurePass(log.erasures().upTo(kept + 2), kept + 2, List.of());
-        cleaned.append(Objects.requireNonNull(pass.visit(duplicate)));
-        try (StreamIndex index = IndexRig.index(cleaned, directory)) {
-            assertThat(all(index.copiesOf(Set.of(ANN), kept + 1))).isEmpty();
-        }
-
-        try (StreamIndex index = IndexRig.index(goneBack, directory)) {
-            index.rewind();
-            goneBack.append(duplicate);
-            assertThat(all(index.copiesOf(Set.of(ANN), kept + 1))).containsExactly(kept + 1);
-            assertThat(all(index.copiesOf(Set.of(Bytes.ofUtf8("bob")), kept + 1))).hasSize(before + 1);
         }
     }
 
