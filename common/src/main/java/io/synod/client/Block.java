@@ -11,7 +11,7 @@ import io.synod.role.ProposerChoice;
 import org.jspecify.annotations.Nullable;
 
 /** A block of values with consecutive numbers. It is encoded once, and every send uses the same bytes. */
-final class Block implements ProposerChoice.Sent {
+final class Block extends ProposerChoice.Sent {
 
     /** The value of {@link #timedFromNanos} if the block's decision says nothing about the round trip. */
     static final long NOT_TIMED = Long.MIN_VALUE;
@@ -38,16 +38,9 @@ final class Block implements ProposerChoice.Sent {
 
     long firstAttempt;
     long lastAttempt;
-    long lastSentNanos;
 
     /** The time of the send that the block's decision is taken to answer, or {@link #NOT_TIMED}. */
     long timedFromNanos = NOT_TIMED;
-
-    /** The value of {@link ProposerChoice#moves} at the last send. */
-    long moves;
-
-    /** The id of the proposer that the block was last sent to. */
-    int proposer;
 
     /** Whether the block is waiting to be resent because its last send was refused. */
     boolean waiting;
@@ -116,20 +109,5 @@ final class Block implements ProposerChoice.Sent {
      */
     boolean isRejected() {
         return refusal != null && refusal.isOfContents() && isCertainlyNotSubmitted();
-    }
-
-    @Override
-    public int proposer() {
-        return proposer;
-    }
-
-    @Override
-    public long moves() {
-        return moves;
-    }
-
-    @Override
-    public long lastSentNanos() {
-        return lastSentNanos;
     }
 }

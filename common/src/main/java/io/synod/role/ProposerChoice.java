@@ -32,15 +32,15 @@ public final class ProposerChoice {
     private static final int NO_LEADER = -1;
 
     /** The last send of a block of values. */
-    public interface Sent {
+    public static class Sent {
 
-        /** Returns the id of the proposer that the block went to. */
-        int proposer();
+        /** The id of the proposer that the block was last sent to. */
+        public int proposer;
 
-        /** Returns what {@link ProposerChoice#moves} gave at the send. */
-        long moves();
+        /** The value of {@link ProposerChoice#moves()} at the last send. */
+        public long moves;
 
-        long lastSentNanos();
+        public long lastSentNanos;
     }
 
     private ClusterLayout layout;
@@ -109,19 +109,19 @@ public final class ProposerChoice {
         // through the same network connection, and one acceptor sends a copy to the client.
         long onward = bytes * (layout.acceptors() + 1);
         // After a hint, the block is still in the link to the former proposer.
-        NodeId to = block.moves() == moves && isProposer(block.proposer()) ? layout.proposer(block.proposer()) : node();
-        return links.areUsed() ? wait.dueNanos(links.to(to), block.lastSentNanos(), answerNanos, onward, nowNanos)
+        NodeId to = block.moves == moves && isProposer(block.proposer) ? layout.proposer(block.proposer) : node();
+        return links.areUsed() ? wait.dueNanos(links.to(to), block.lastSentNanos, answerNanos, onward, nowNanos)
                 : nowNanos;
     }
 
     /** Returns whether the block was last sent to the chosen proposer, and may still be on its way there. */
     public boolean isOnItsWay(Sent block, long nowNanos) {
-        return block.proposer() == current && links.to(node()).carries(block.lastSentNanos(), nowNanos);
+        return block.proposer == current && links.to(node()).carries(block.lastSentNanos, nowNanos);
     }
 
     /** Returns whether the block was last sent over the link to the chosen proposer, with no election since. */
     public boolean wasGiven(Sent block) {
-        return links.areUsed() && block.proposer() == current && block.moves() >= movesAtElection;
+        return links.areUsed() && block.proposer == current && block.moves >= movesAtElection;
     }
 
     /** Switches to the proposers of a new membership. */

@@ -30,7 +30,7 @@ final class RelaySender {
     private static final long REFUSED_NANOS = 20_000_000;
 
     /** The entries of one submit. */
-    static final class Parcel implements ProposerChoice.Sent {
+    static final class Parcel extends ProposerChoice.Sent {
 
         private Bytes entries;
         private final Runnable onTooLarge;
@@ -38,9 +38,6 @@ final class RelaySender {
 
         /** The number of the send that counts in the window; 0 while the parcel waits. */
         private long attempt;
-        private int proposer;
-        private long moves;
-        private long lastSentNanos;
 
         /**
          * @param onTooLarge runs if the leader allows smaller values than this learner
@@ -54,21 +51,6 @@ final class RelaySender {
 
         Bytes entries() {
             return entries;
-        }
-
-        @Override
-        public int proposer() {
-            return proposer;
-        }
-
-        @Override
-        public long moves() {
-            return moves;
-        }
-
-        @Override
-        public long lastSentNanos() {
-            return lastSentNanos;
         }
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * One command of an aggregate whose state is the list of the ids of its stream's values. Such a state names neither a
  * log nor places, and may have values that are yet to be written. Thread-safe.
  */
-public final class CommandCall {
+public final class CommandCall extends Attempt {
 
     record Decision(List<String> state, @Nullable String firstValue, long made) {}
 
@@ -16,7 +16,6 @@ public final class CommandCall {
 
     final String stream;
     final @Nullable String key;
-    final long began;
     final List<Decision> decisions = new ArrayList<>(1);
     long confirmed = Clock.NEVER;
     @Nullable
@@ -24,15 +23,10 @@ public final class CommandCall {
     @Nullable
     Repeat repeat;
 
-    private final Clock clock;
-    private final String caller;
-
     CommandCall(Clock clock, String caller, String stream, @Nullable String key) {
-        this.clock = clock;
-        this.caller = caller;
+        super(clock, caller);
         this.stream = stream;
         this.key = key;
-        this.began = clock.tick();
     }
 
     /**

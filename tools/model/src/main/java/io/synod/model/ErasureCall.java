@@ -6,26 +6,20 @@ import org.jspecify.annotations.Nullable;
  * One attempt to erase a stream. Its outcome is unknown until an answer is recorded. Record the answer after it has
  * arrived, and at most once: a second answer throws {@link IllegalStateException}. Thread-safe.
  */
-public final class ErasureCall {
+public final class ErasureCall extends Attempt {
 
-    final String caller;
     final String stream;
     /** Null stands for all values that were known when the call began, and perhaps some later ones. */
     final @Nullable Place before;
-    final long began;
-    long answered = Clock.NEVER;
     /** Null until the call is acknowledged. */
     @Nullable
     String log;
     long instance;
-    private final Clock clock;
 
     ErasureCall(Clock clock, String caller, String stream, @Nullable Place before) {
-        this.clock = clock;
-        this.caller = caller;
+        super(clock, caller);
         this.stream = stream;
         this.before = before;
-        this.began = clock.tick();
     }
 
     /** The caller was told that the erasure is in this instance of this log. */
@@ -46,13 +40,6 @@ public final class ErasureCall {
 
     boolean isRefused() {
         return answered != Clock.NEVER && log == null;
-    }
-
-    private void answer() {
-        if (answered != Clock.NEVER) {
-            throw new IllegalStateException(this + " has two answers");
-        }
-        answered = clock.tick();
     }
 
     @Override

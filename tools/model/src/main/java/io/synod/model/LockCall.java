@@ -3,20 +3,15 @@ package io.synod.model;
 import java.util.function.BooleanSupplier;
 
 /** One attempt to acquire a lock, and the time for which its caller then believes that it holds it. Thread-safe. */
-public final class LockCall {
+public final class LockCall extends Attempt {
 
-    final String caller;
-    final long began;
     long granted = Clock.NEVER;
     long fence;
     /** The caller believed that it held the lock at some moment after this tick. */
     long heldAfter;
-    private final Clock clock;
 
     LockCall(Clock clock, String caller) {
-        this.clock = clock;
-        this.caller = caller;
-        this.began = clock.tick();
+        super(clock, caller);
     }
 
     /**

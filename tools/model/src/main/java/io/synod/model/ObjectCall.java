@@ -11,23 +11,17 @@ import org.jspecify.annotations.Nullable;
  * <p>The outcome is unknown until an answer is recorded. Record the answer after it has arrived, and at most once: a
  * second answer throws {@link IllegalStateException}. Thread-safe.
  */
-public final class ObjectCall {
+public final class ObjectCall extends Attempt {
 
-    final String caller;
     /** The id of an update; null for a query. */
     final @Nullable String update;
-    final long began;
-    long answered = Clock.NEVER;
     boolean isRefused;
     long count;
     String id = "";
-    private final Clock clock;
 
     ObjectCall(Clock clock, String caller, @Nullable String update) {
-        this.clock = clock;
-        this.caller = caller;
+        super(clock, caller);
         this.update = update;
-        this.began = clock.tick();
     }
 
     /** The object has answered with a count and an id. */
@@ -49,13 +43,6 @@ public final class ObjectCall {
 
     boolean hasReturned() {
         return answered != Clock.NEVER && !isRefused;
-    }
-
-    private void answer() {
-        if (answered != Clock.NEVER) {
-            throw new IllegalStateException(this + " has two answers");
-        }
-        answered = clock.tick();
     }
 
     @Override

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * One attempt to have a write taken. Its outcome is unknown until an answer is recorded. Record the answer after it has
  * arrived, and at most once: a second answer throws {@link IllegalStateException}. Thread-safe.
  */
-public final class WriteCall {
+public final class WriteCall extends Attempt {
 
     enum Answer {
         NONE,
@@ -15,22 +15,16 @@ public final class WriteCall {
         CONFLICT
     }
 
-    final String caller;
     final Write write;
-    final long began;
     Answer answer = Answer.NONE;
-    long answered = Clock.NEVER;
     @Nullable
     String log;
     Place place = Place.FIRST;
     boolean mayRepeat;
-    private final Clock clock;
 
     WriteCall(Clock clock, String caller, Write write) {
-        this.clock = clock;
-        this.caller = caller;
+        super(clock, caller);
         this.write = write;
-        this.began = clock.tick();
     }
 
     /**
@@ -73,11 +67,8 @@ public final class WriteCall {
 
     private void answer(Answer given) {
         synchronized (clock) {
-            if (answer != Answer.NONE) {
-                throw new IllegalStateException(this + " has two answers: " + answer + " and " + given);
-            }
+            answer();
             answer = given;
-            answered = clock.tick();
         }
     }
 

@@ -48,10 +48,6 @@ enum PeerSystem {
         this.classPrefix = classPrefix;
     }
 
-    String title() {
-        return title;
-    }
-
     /** Returns the title, with a warning if durable servers acknowledge a value before they sync it. */
     String label() throws IOException {
         return this == NATS && !NatsServers.canSync() ? title + " (no sync)" : title;

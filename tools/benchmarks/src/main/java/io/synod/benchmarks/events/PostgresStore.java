@@ -75,7 +75,7 @@ final class PostgresStore implements EventStore, EventTable, AutoCloseable {
         return connections.getLast();
     }
 
-    private static void execute(Connection connection, String sql) throws SQLException {
+    static void execute(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }

@@ -72,9 +72,7 @@ final class SalesTable implements AutoCloseable {
     }
 
     void execute(String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        PostgresStore.execute(connection, sql);
     }
 
     private String text(String query) throws SQLException {

@@ -105,7 +105,7 @@ public final class ErasureBenchmark extends TestbedBenchmark {
         outstanding.forEach(CompletableFuture::join);
     }
 
-    private static void requireValues(Log<byte[]> log, String stream, int expected) {
+    static void requireValues(Log<byte[]> log, String stream, int expected) {
         int count = log.stream(stream).read().entries().size();
         if (count != expected) {
             throw new IllegalStateException(stream + " has " + count + " values instead of " + expected);

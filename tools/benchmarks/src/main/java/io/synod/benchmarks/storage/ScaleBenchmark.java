@@ -124,22 +124,15 @@ public final class ScaleBenchmark extends TestbedBenchmark {
         Collections.shuffle(warming, new Random(1));
         long begunNanos = System.nanoTime();
         for (int number = 0; secondsSince(begunNanos) * 1e3 < warmup.millis(); number++) {
-            requireEvents(log, warming.get(number % warming.size()), GrowingLog.EVENTS_A_STREAM);
+            ErasureBenchmark.requireValues(log, warming.get(number % warming.size()), GrowingLog.EVENTS_A_STREAM);
         }
         double[] millis = measured.stream().mapToDouble(stream -> {
             long askedNanos = System.nanoTime();
-            requireEvents(log, stream, GrowingLog.EVENTS_A_STREAM);
+            ErasureBenchmark.requireValues(log, stream, GrowingLog.EVENTS_A_STREAM);
             return secondsSince(askedNanos) * 1e3;
         }).sorted().toArray();
         report("stream read, median, ms", "%.2f", millis[millis.length / 2]);
         report("stream read, p99, ms", "%.2f", millis[millis.length * 99 / 100]);
-    }
-
-    private static void requireEvents(Log<byte[]> log, String stream, int expected) {
-        int count = log.stream(stream).read().entries().size();
-        if (count != expected) {
-            throw new IllegalStateException(stream + " has " + count + " events instead of " + expected);
-        }
     }
 
     private void countFiles(BenchCluster cluster) throws IOException {
@@ -152,7 +145,7 @@ public final class ScaleBenchmark extends TestbedBenchmark {
     private void erase(BenchCluster cluster, Log<byte[]> log) throws IOException, InterruptedException {
         String stream = GrowingLog.probe(step, GrowingLog.PROBES / 2);
         time("erasure", cluster, "erase", stream, "--yes", "--wait");
-        requireEvents(log, stream, 0);
+        ErasureBenchmark.requireValues(log, stream, 0);
     }
 
     /** The restored cluster takes the place of the original, so that the disk never has the log three times. */

@@ -122,11 +122,6 @@ public final class ReferenceSessions {
         return session == null ? 1 : session.next;
     }
 
-    /** How many sessions are open. */
-    public int size() {
-        return sessions.size();
-    }
-
     /** Returns the first instance from which on every delivered key is certainly remembered. */
     public long keysRememberedSince() {
         return Math.max(now - limits.expiryInstances(), evictedUsed + 1);
