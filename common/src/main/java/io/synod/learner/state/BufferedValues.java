@@ -28,6 +28,11 @@ public final class BufferedValues {
      * @throws IllegalArgumentException if the snapshot is damaged or of another format
      */
     public static @Nullable LearnerSnapshot erase(LearnerSnapshot snapshot, Predicate<LabeledCopy> erases) {
+        return rewrite(snapshot, LabeledCopy.erasing(erases));
+    }
+
+    /** As {@link #erase}, for any edit. */
+    public static @Nullable LearnerSnapshot rewrite(LearnerSnapshot snapshot, LabeledCopy.Edit edit) {
         Bytes state = snapshot.state();
         SnapshotCodec.Sessions part = SnapshotCodec.sessionsIn(state);
         boolean isChanged = false;
@@ -35,12 +40,12 @@ public final class BufferedValues {
         for (Session session : part.sessions()) {
             length += SnapshotCodec.SESSION_BYTES;
             for (Session.Buffered piece : List.copyOf(session.buffered())) {
-                Session.Buffered erased = erase(piece, erases);
-                if (erased != null) {
-                    session.replace(erased);
+                Session.Buffered edited = rewrite(piece, edit);
+                if (edited != null) {
+                    session.replace(edited);
                     isChanged = true;
                 }
-                length += SnapshotCodec.length(erased == null ? piece : erased);
+                length += SnapshotCodec.length(edited == null ? piece : edited);
             }
         }
         if (!isChanged) {
@@ -55,16 +60,18 @@ public final class BufferedValues {
                 Bytes.wrap(sessions.array()), state.slice(part.end(), state.length() - part.end())));
     }
 
-    private static Session.@Nullable Buffered erase(Session.Buffered piece, Predicate<LabeledCopy> erases) {
+    private static Session.@Nullable Buffered rewrite(Session.Buffered piece, LabeledCopy.Edit edit) {
         LogEntry.Values block = piece.values();
         EntryKey key = piece.key();
-        List<LabeledCopy> copies = LabeledCopy.allIn(block, key != null).stream().filter(erases).toList();
-        if (copies.isEmpty()) {
-            return null;
+        byte @Nullable [] body = null;
+        for (LabeledCopy copy : LabeledCopy.allIn(block, key != null)) {
+            Bytes replacement = edit.of(copy);
+            if (replacement != null) {
+                body = body == null ? block.body().toByteArray() : body;
+                replacement.copyTo(body, copy.value().whole().offsetIn(block.body()));
+            }
         }
-        byte[] body = block.body().toByteArray();
-        copies.forEach(copy -> copy.value().eraseIn(body, block.body()));
-        return new Session.Buffered(
+        return body == null ? null : new Session.Buffered(
                 new LogEntry.Values(block.session(), block.firstNumber(), block.count(), Bytes.wrap(body)),
                 key == null || key.original() != null
                         ? key

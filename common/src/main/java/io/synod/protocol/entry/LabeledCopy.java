@@ -7,15 +7,37 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.LabeledValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One copy of a labeled value that is not erased. The log may have several copies of a value, and copies that it never
+ * One copy of a labeled value, which may be erased. The log may have several copies of a value, and copies that it never
  * delivers: duplicates, and the values of appends that have failed.
  *
  * @param number the value's number in its session; all values of an append have the same number
  * @param value shares the array of the block that holds the copy
+ * @param length how many bytes the copy takes in its block, also if it is erased
  */
-public record LabeledCopy(SessionId session, long number, LabeledValue value) {
+public record LabeledCopy(SessionId session, long number, LabeledValue value, int length) {
+
+    /** Gives the bytes that replace a copy, which have its length; null if the copy stays. */
+    @FunctionalInterface
+    public interface Edit {
+        @Nullable
+        Bytes of(LabeledCopy copy);
+    }
+
+    /** Returns the edit that erases the chosen copies. Only those that are not erased yet are offered. */
+    public static Edit erasing(Predicate<LabeledCopy> erases) {
+        return copy -> {
+            if (copy.value.isErased() || !erases.test(copy)) {
+                return null;
+            }
+            byte[] erased = copy.value.whole().toByteArray();
+            copy.value.eraseIn(erased, copy.value.whole());
+            return Bytes.wrap(erased);
+        };
+    }
 
     /** Returns the copies in the entries of a decided batch, which may be {@linkplain RewrittenBatch rewritten}. */
     public static List<LabeledCopy> allIn(Bytes batch) {
@@ -45,9 +67,10 @@ public record LabeledCopy(SessionId session, long number, LabeledValue value) {
         for (Bytes value : ValueBlocks.valuesIn(block.body())) {
             AtomicAppend append = isKeyed ? AtomicAppend.read(value) : null;
             for (int i = 0; i < (append == null ? 1 : append.values().size()); i++) {
-                LabeledValue labeled = LabeledValue.of(append == null ? value : append.value(i));
-                if (labeled != null && !labeled.isErased()) {
-                    copies.add(new LabeledCopy(block.session(), number, labeled));
+                Bytes bytes = append == null ? value : append.value(i);
+                LabeledValue labeled = LabeledValue.of(bytes);
+                if (labeled != null) {
+                    copies.add(new LabeledCopy(block.session(), number, labeled, bytes.length()));
                 }
             }
             number++;

@@ -76,6 +76,11 @@ public final class RewrittenBatch {
      * @return the rewritten batch; null if no copy is to be erased
      */
     public static @Nullable Bytes erase(Bytes batch, Predicate<LabeledCopy> erases) {
+        return rewrite(batch, LabeledCopy.erasing(erases));
+    }
+
+    /** As {@link #erase}, for any edit. */
+    public static @Nullable Bytes rewrite(Bytes batch, LabeledCopy.Edit edit) {
         Bytes entries = entriesOf(batch);
         TreeMap<Integer, ValueDigests> digests = new TreeMap<>(digestsOf(batch));
         byte @Nullable [] rewritten = null;
@@ -87,9 +92,10 @@ public final class RewrittenBatch {
             }
             boolean isKeyed = entry instanceof LogEntry.KeyedValue;
             for (LabeledCopy copy : LabeledCopy.allIn(block, isKeyed)) {
-                if (erases.test(copy)) {
+                Bytes replacement = edit.of(copy);
+                if (replacement != null) {
                     rewritten = rewritten == null ? entries.toByteArray() : rewritten;
-                    copy.value().eraseIn(rewritten, entries);
+                    replacement.copyTo(rewritten, copy.value().whole().offsetIn(entries));
                     if (isKeyed) {
                         digests.computeIfAbsent(reader.ordinal(), ordinal -> digestsOfKeyed(block));
                     }

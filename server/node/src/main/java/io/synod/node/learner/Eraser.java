@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,6 @@ final class Eraser implements AutoCloseable {
 
     private static final Logger logger = Logger.of(Eraser.class);
 
-    private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
     private static final Duration FLUSH_MAX = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(2);
 
@@ -117,7 +115,7 @@ final class Eraser implements AutoCloseable {
                 lastErased = Math.max(lastErased, pass());
             }
             long through = Math.min(log.erasedThrough(), copies.erasedThrough(lastErased, this::wake));
-            onLoop(() -> walk.learner().erased(through));
+            walk.onLoop(() -> walk.learner().erased(through));
             isFailureTold = false;
             return true;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
@@ -149,7 +147,7 @@ final class Eraser implements AutoCloseable {
         store.purge(last);
         walk.record().save();
         long finished = unfinished.lastUpTo(last);
-        onLoop(() -> unfinished.finish(last));
+        walk.onLoop(() -> unfinished.finish(last));
         logger.info("The erasures up to instance {} are carried out here; {} instances were rewritten", finished,
                 rewritten);
         return finished;
@@ -175,20 +173,13 @@ final class Eraser implements AutoCloseable {
                 count++;
             }
             if (bytes >= GROUP_BYTES) {
-                replace(List.copyOf(group));
+                walk.replace(List.copyOf(group), store);
                 group.clear();
                 bytes = 0;
             }
         }
-        replace(group);
+        walk.replace(group, store);
         return count;
-    }
-
-    private void replace(List<Delivered> instances) throws IOException, InterruptedException {
-        if (!instances.isEmpty()) {
-            store.rewrite(instances);
-            onLoop(() -> instances.forEach(log::replaceInMemory));
-        }
     }
 
     private void rewriteSnapshots(ErasurePass pass, long last) throws IOException, InterruptedException {
@@ -215,13 +206,6 @@ final class Eraser implements AutoCloseable {
         } else {
             store.rewrite(erased);
         }
-    }
-
-    private void onLoop(Runnable task) {
-        var unused = walk.loop().call((now, effects) -> {
-            task.run();
-            return true;
-        }, LOOP_NANOS_MAX);
     }
 
     @Override

@@ -71,7 +71,7 @@ public final class LearnerRepairs {
             // If the loop has no room now, the next attempt asks again.
             var unused = walk.loop().execute(walk.learner()::takeSnapshot);
         }));
-        instances = new MissingInstances(storage.copies(), walk, maintenance, holdings, peers, catchUp,
+        instances = new MissingInstances(storage.store(), storage.copies(), walk, maintenance, holdings, peers, catchUp,
                 directory -> CopyReader.open(directory, onDisk.store().engine(), walk.log().logId(),
                         settings.continuation()),
                 retention::knowsLimits, () -> walk.log().availability().isMember()

@@ -44,7 +44,10 @@ public final class StreamCopies {
         return instance;
     }
 
-    /** Returns the streams of the copies in an instance's batch that the instance does not deliver from there. */
+    /**
+     * Returns the streams of the copies in an instance's batch that the instance does not deliver from there. Erased
+     * copies count, since a repair may bring the instance back as it was, after the index has seen it.
+     */
     public static Set<Bytes> undeliveredIn(Delivered delivered) {
         Bytes batch = delivered.batch();
         Set<Bytes> streams = new HashSet<>();

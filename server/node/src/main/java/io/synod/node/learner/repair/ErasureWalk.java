@@ -2,6 +2,7 @@ package io.synod.node.learner.repair;
 
 import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
+import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.index.StreamCopies;
 import io.synod.node.learner.index.StreamEnd;
 import io.synod.node.learner.index.StreamIndex;
@@ -9,9 +10,11 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.KeptErasures;
+import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreHealing;
 import io.synod.node.policy.erasure.ErasurePass;
 import io.synod.node.policy.erasure.Erasures;
+import io.synod.node.policy.erasure.WaitedCopies;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Census;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -101,6 +105,53 @@ public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIn
             cleaned.add(Objects.requireNonNullElse(pass.visit(fetched), fetched));
         }
         return cleaned.reversed();
+    }
+
+    /** Puts back into a store the earlier copies that a {@linkplain #cleaned cleaned} part needs for a replay. */
+    void putBackCopiesOf(List<Delivered> part, LearnerStore store) throws IOException, InterruptedException {
+        WaitedCopies copies = new WaitedCopies();
+        Set<Long> snapshots = Set.copyOf(store.snapshots());
+        long first = part.getFirst().instance();
+        for (long at = part.getLast().instance(); at >= first || at >= log.first() - 1 && !copies.isEmpty(); at--) {
+            LearnerSnapshot snapshot =
+                    copies.isEmpty() || !snapshots.contains(at) ? null : readable(store::snapshotAtOrBelow, at);
+            LearnerSnapshot state = snapshot == null || snapshot.instance() != at ? null : copies.visit(snapshot);
+            if (state != null) {
+                store.rewrite(state);
+            }
+            Delivered stored = at >= first ? null : readable(log::unmasked, at);
+            Delivered whole = stored == null ? null : copies.visit(stored);
+            if (whole != null) {
+                replace(List.of(whole), store);
+            } else if (at >= first) {
+                copies.add(part.get((int) (at - first)));
+            }
+        }
+    }
+
+    /** What is damaged is dropped, or comes from another store with its copies. */
+    private static <T> @Nullable T readable(LongFunction<@Nullable T> reader, long instance) {
+        try {
+            return reader.apply(instance);
+        } catch (RecordDamagedException e) {
+            return null;
+        }
+    }
+
+    /** Replaces instances in a store and in memory. They come in descending order. */
+    public void replace(List<Delivered> instances, LearnerStore store) throws IOException, InterruptedException {
+        if (!instances.isEmpty()) {
+            store.rewrite(instances);
+            onLoop(() -> instances.forEach(log::replaceInMemory));
+        }
+    }
+
+    /** Has the loop run a task, and waits for that. */
+    public void onLoop(Runnable task) {
+        var unused = loop.call((now, effects) -> {
+            task.run();
+            return true;
+        }, LOOP_NANOS_MAX);
     }
 
     /** Returns those erasures of a part's streams that its source has not carried out. */

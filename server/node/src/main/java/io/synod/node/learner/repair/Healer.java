@@ -1,9 +1,11 @@
 package io.synod.node.learner.repair;
 
+import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.LearnerSettings;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
 import io.synod.node.learner.record.LogPart;
+import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreHealing;
 import io.synod.node.policy.repair.HealingStep;
 import io.synod.protocol.InstanceRanges;
@@ -27,6 +29,7 @@ final class Healer {
     private static final Logger logger = Logger.of(Healer.class);
 
     private final StoreHealing store;
+    private final LearnerStore rewriting;
     private final Maintenance maintenance;
     private final ErasureWalk erasures;
     private final PeerHoldings holdings;
@@ -38,9 +41,10 @@ final class Healer {
     private final ProgressLog growing;
 
     /** @param mayGrow says whether the learner knows its limits, and has room for earlier instances */
-    Healer(StoreHealing store, Maintenance maintenance, ErasureWalk erasures, PeerHoldings holdings,
-            BooleanSupplier mayGrow) {
+    Healer(StoreHealing store, LearnerStore rewriting, Maintenance maintenance, ErasureWalk erasures,
+            PeerHoldings holdings, BooleanSupplier mayGrow) {
         this.store = store;
+        this.rewriting = rewriting;
         this.maintenance = maintenance;
         this.erasures = erasures;
         this.holdings = holdings;
@@ -79,7 +83,7 @@ final class Healer {
                 erasures.index().onGrowing();
             }
             boolean isStored = step.isHole() ? store.prependHole(step.range())
-                    : !part.instances().isEmpty() && store.fill(erasures.cleaned(part));
+                    : !part.instances().isEmpty() && fill(erasures.cleaned(part));
             if (isStored) {
                 erasures.log().forgetCachedStreams();
                 instances.addAndGet(part.instances().size());
@@ -88,6 +92,14 @@ final class Healer {
             }
             return isStored;
         });
+    }
+
+    private boolean fill(List<Delivered> part) throws IOException, InterruptedException {
+        // The copies come first, since nothing would look for them again after a crash.
+        if (erasures.log().erasures().hasAnyFrom(1)) {
+            erasures.putBackCopiesOf(part, rewriting);
+        }
+        return store.fill(part);
     }
 
     /** Returns whether the store has some instances. It reads them, since it may have damage that nobody has met. */

@@ -6,6 +6,7 @@ import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.storage.CopyReader;
 import io.synod.node.learner.storage.DroppedFiles;
+import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreHealing;
 import io.synod.node.policy.erasure.ErasureRecord;
@@ -63,9 +64,9 @@ public final class MissingInstances implements Need {
      * @param hasCaughtUp says whether the learner has caught up since its start, and so knows its limits
      * @param hasRoom says whether the learner has room for earlier instances
      */
-    public MissingInstances(StoreCopies copies, ErasureWalk learner, Maintenance maintenance, PeerHoldings holdings,
-            PeerCalls calls, CatchUpClient catchUp, CopyReader.Opener opener, BooleanSupplier hasCaughtUp,
-            BooleanSupplier hasRoom) throws IOException {
+    public MissingInstances(LearnerStore stored, StoreCopies copies, ErasureWalk learner, Maintenance maintenance,
+            PeerHoldings holdings, PeerCalls calls, CatchUpClient catchUp, CopyReader.Opener opener,
+            BooleanSupplier hasCaughtUp, BooleanSupplier hasRoom) throws IOException {
         this.hasCaughtUp = hasCaughtUp;
         this.copies = copies;
         this.store = Objects.requireNonNull(learner.healing());
@@ -75,7 +76,7 @@ public final class MissingInstances implements Need {
         this.calls = calls;
         this.catchUp = catchUp;
         this.opener = opener;
-        this.healer = new Healer(store, maintenance, learner, holdings,
+        this.healer = new Healer(store, stored, maintenance, learner, holdings,
                 () -> hasCaughtUp.getAsBoolean() && hasRoom.getAsBoolean());
         copies.openRemnants(opener);
     }

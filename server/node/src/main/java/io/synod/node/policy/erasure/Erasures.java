@@ -118,7 +118,8 @@ public final class Erasures {
                         body = body == null ? run.body().toByteArray() : body;
                         value.eraseIn(body, run.body());
                     } else {
-                        staysBuffered.accept(new LabeledCopy(run.session(), run.firstNumber() + offset, value));
+                        staysBuffered.accept(
+                                new LabeledCopy(run.session(), run.firstNumber() + offset, value, bytes.length()));
                     }
                 }
                 offset++;

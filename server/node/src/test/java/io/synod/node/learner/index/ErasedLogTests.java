@@ -155,6 +155,20 @@ class ErasedLogTests {
         }
     }
 
+    /** A repair, or a store that goes back, may bring such an instance back as it was before the erasure. */
+    @Test
+    void e3AnIndexThatIsMadeAfterAnErasureNamesTheErasedCopiesToo() throws Exception {
+        writeWithCopies();
+        eraseAnn();
+        ErasurePass pass = new ErasurePass(log.erasures().upTo(9), 9, List.of());
+        for (long instance : List.of(7L, 5L, 4L, 2L)) {
+            log.replaceInMemory(Objects.requireNonNull(pass.visit(Objects.requireNonNull(log.unmasked(instance)))));
+        }
+        try (StreamIndex index = IndexRig.index(log, directory)) {
+            assertThat(all(index.copiesOf(Set.of(ANN), 9))).containsExactly(7L, 5L, 4L, 2L);
+        }
+    }
+
     @Test
     void e3AnIndexThatLacksTheCopiesIsMadeAgain() throws Exception {
         writeWithCopies();

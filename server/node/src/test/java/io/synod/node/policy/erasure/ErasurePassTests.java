@@ -186,6 +186,39 @@ class ErasurePassTests {
     }
 
     @Test
+    void e3ALostInstanceThatReturnsGetsItsEarlierCopiesBack() {
+        int putBack = 0;
+        for (int seed = 0; seed < 100; seed++) {
+            Random random = new Random(seed);
+            begin();
+            decideAtRandom(random);
+            Map<LogPosition, String> expected = read(log);
+            LearnerSnapshot end = snapshots.getLast();
+            int lost = 1 + random.nextInt(log.size() - 1);
+            LogPosition before = new LogPosition(1 + random.nextInt(lost + 1), 0);
+            Erasures erasures = erasure("a", before, log.size() + 1L);
+            erase(expected, "a", before);
+            ErasurePass blind = new ErasurePass(erasures, log.size(), LogState.of(end).bufferedValues());
+            for (int i = log.size() - 1; i >= 0; i--) {
+                log.set(i, i == lost ? erasures.mask(log.get(i))
+                        : Objects.requireNonNullElse(blind.visit(log.get(i)), log.get(i)));
+            }
+            snapshots.replaceAll(snapshot -> Objects.requireNonNullElse(blind.visit(snapshot), snapshot));
+
+            WaitedCopies copies = new WaitedCopies();
+            copies.add(log.get(lost));
+            for (int i = lost - 1; !copies.isEmpty(); i--) {
+                snapshots.set(i, Objects.requireNonNullElse(copies.visit(snapshots.get(i)), snapshots.get(i)));
+                Delivered whole = copies.visit(log.get(i));
+                putBack += whole == null ? 0 : 1;
+                log.set(i, Objects.requireNonNullElse(whole, log.get(i)));
+            }
+            assertReplays(expected, end);
+        }
+        assertThat(putBack).isGreaterThan(10);
+    }
+
+    @Test
     void e2AnErasureSparesWhatIsDeliveredAfterItAlsoIfThatWasDecidedBefore() {
         for (int seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
