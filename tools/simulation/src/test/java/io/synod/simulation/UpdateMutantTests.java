@@ -27,24 +27,38 @@ class UpdateMutantTests {
     static Stream<Arguments> mutants() {
         return Stream.of(
                 Arguments.of("shares a read index with later reads", ReadIndexes.class, "ReadIndexes$Waiter.cameAfter",
-                        Mix.STREAMS, STALE),
+                        runs(Mix.STREAMS), STALE),
                 Arguments.of("confirms no decision", UpdateMachine.class, "UpdateMachine.predatesCall",
-                        Mix.STREAMS, "an update .*" + STALE),
+                        runs(Mix.STREAMS), "an update .*" + STALE),
                 Arguments.of("decides on what was erased before the call", UpdateMachine.class,
-                        "UpdateMachine.needsGuard", Mix.ERASURES, "an update .* decides on .* was acknowledged"),
-                Arguments.of("leaves what is new out of a history", UpdateMachine.class, "List.addAll", Mix.STREAMS,
+                        "UpdateMachine.needsGuard", Mutants.runs(Mix.ERASURES, 20 * SEEDS_MAX)
+                                .filter(UpdateMutantTests::letsLearnersLagBehindErasures),
+                        "an update .* decides on .* was acknowledged"),
+                Arguments.of("leaves what is new out of a history", UpdateMachine.class, "List.addAll",
+                        runs(Mix.STREAMS),
                         "an update .*(lacks|does not return)"),
                 Arguments.of("continues a history across an erasure", BinaryPages.class,
-                        "UnfinishedErasures.hasAnyFrom", Mix.ERASURES, "an update .* that had delivered"));
+                        "UnfinishedErasures.hasAnyFrom", runs(Mix.ERASURES), "an update .* that had delivered"));
+    }
+
+    private static Stream<Options> runs(Mix mix) {
+        return Mutants.runs(mix, SEEDS_MAX);
+    }
+
+    /** Only a learner that lacks an acknowledged erasure gives an update what is erased, so few runs need the guard. */
+    private static boolean letsLearnersLagBehindErasures(Options run) {
+        return run.aimsAtUpdates() && run.cluster().layout().learnerIds().count() > 1
+                && run.load().erasureNanosMean() < 600_000_000
+                && (run.faults().partitionNanosMean() > 0 || run.faults().clogNanosMean() > 0);
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
-    void aMutantIsCaught(String name, Class<?> caller, String method, Mix mix, String failure)
+    void aMutantIsCaught(String name, Class<?> caller, String method, Stream<Options> runs, String failure)
             throws IOException, ClassNotFoundException {
         Options caught;
         try (RemovedCall _ = new RemovedCall(caller.getName(), method)) {
-            caught = Mutants.requireCaught(name, Roles.GENUINE, Mutants.runs(mix, SEEDS_MAX), failure);
+            caught = Mutants.requireCaught(name, Roles.GENUINE, runs, failure);
         }
         if (Seeds.areAllRun() || Mutants.REWRITES) {
             assertThat(Simulation.run(caught).failure()).as("the run with the call").isNull();

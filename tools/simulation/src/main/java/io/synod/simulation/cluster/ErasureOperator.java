@@ -57,8 +57,6 @@ final class ErasureOperator implements ClusterListener {
     /** The erasures that learners have delivered, in any log. */
     private final Set<LogEntry.Erasure> made = new HashSet<>();
     private final double lostShare;
-    /** Whether most erasures go to the stream in which only the mark tells an update of them (rule E13). */
-    private final boolean aimsAtUpdates;
     /** The copies that have waited for their turn, the newest last. */
     private final ArrayDeque<ErasedForms.Copy> waited = new ArrayDeque<>();
     /** A later erasure purges all that came before it, so some runs must go on long after their last erasure. */
@@ -74,7 +72,6 @@ final class ErasureOperator implements ClusterListener {
         this.cluster = cluster;
         this.checks = around.checks();
         this.lostShare = nanosMean == 0 ? 0 : random.pick(0.0, 0.1, 0.3);
-        this.aimsAtUpdates = random.fork("aim").chance(0.2);
         this.burstsLeft = random.fork("bursts").pick(2, 5, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
@@ -146,7 +143,8 @@ final class ErasureOperator implements ClusterListener {
 
     /** Prefers the streams of values that have waited, and of the newest batches, whose values may be sent again. */
     private String someStream() {
-        if (aimsAtUpdates && !cluster.checker().log().streams().endOf(StreamUpdater.QUIET_STREAM).isNowhere()
+        if (around.options().aimsAtUpdates()
+                && !cluster.checker().log().streams().endOf(StreamUpdater.QUIET_STREAM).isNowhere()
                 && random.chance(0.7)) {
             return StreamUpdater.QUIET_STREAM;
         }

@@ -101,4 +101,9 @@ public record Options(
                 learnerFaults.toString(),
                 load.toString(), members.toString(), applications.toString());
     }
+
+    /** Returns whether most erasures go to the stream in which only the mark tells an update of them (rule E13). */
+    public boolean aimsAtUpdates() {
+        return seed % 5 == 4;
+    }
 }
