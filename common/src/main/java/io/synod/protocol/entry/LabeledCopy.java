@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One copy of a labeled value, which may be erased. The log may have several copies of a value, and copies that it never
- * delivers: duplicates, and the values of appends that have failed.
+ * One copy of a labeled value, which may be erased. The log may have several copies of a value, and copies that
+ * it never delivers: duplicates, and the values of appends that have failed.
  *
  * @param number the value's number in its session; all values of an append have the same number
  * @param value shares the array of the block that holds the copy
