@@ -104,16 +104,13 @@ final class ConsumerRow {
     /** Works as {@link #find} does, also on a database that has no SQL state of its own for a missing table. */
     @Nullable
     State findIfReadable() {
-        return this.<Optional<State>>alone(own -> {
-            try {
-                return Optional.ofNullable(read(own));
-            } catch (DataAccessException e) {
-                if (e instanceof TransientDataAccessException || e instanceof DataAccessResourceFailureException) {
-                    throw e;
-                }
-                return Optional.empty();
-            }
-        }).orElse(null);
+        try {
+            return alone(own -> Optional.ofNullable(read(own))).orElse(null);
+        } catch (TransientDataAccessException | DataAccessResourceFailureException e) {
+            throw e;
+        } catch (DataAccessException e) {
+            return null;
+        }
     }
 
     void delete(Runnable work) {

@@ -15,7 +15,7 @@ import java.util.Map;
 /** Decides whether a listener may begin in a database that has no position of its consumer. */
 record MissingRow(Projection projection, ConsumerRow row, ConsumerClaim<byte[]> claim) {
 
-    private static final String RESTORES =
+    static final String RESTORES =
             "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'pg_restore'";
 
     /**

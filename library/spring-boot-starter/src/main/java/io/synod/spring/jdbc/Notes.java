@@ -15,8 +15,9 @@ import org.springframework.jdbc.core.RowCallbackHandler;
  * privilege. Version 0.5.0 ignores them.
  *
  * @param prefix begins the keys of one consumer's notes. It is a hash, since a name could fill the whole column
+ * @param newRow the SQL that gives the values of a new note
  */
-record Notes(JdbcTemplate jdbc, String table, String prefix) {
+record Notes(JdbcTemplate jdbc, String table, String prefix, String newRow) {
 
     /** The position from whose instance on erasures have not reached the tables. */
     static final String ERASURES = "erasures";
@@ -27,16 +28,20 @@ record Notes(JdbcTemplate jdbc, String table, String prefix) {
     private static final int TEXT_CHARS_MAX = 64;
 
     static Notes of(JdbcTemplate jdbc, String table, String consumer) {
-        return new Notes(jdbc, table, "#" + UUID.nameUUIDFromBytes(consumer.getBytes(StandardCharsets.UTF_8)) + "/");
+        return new Notes(jdbc, table, "#" + UUID.nameUUIDFromBytes(consumer.getBytes(StandardCharsets.UTF_8)) + "/",
+                "VALUES (?, 0, 0, 0, 0, ?)");
     }
 
+    /** These notes add no row until pg_restore has made the primary key, since a duplicate would fail the restore. */
     Notes through(JdbcTemplate other) {
-        return new Notes(other, table, prefix);
+        return new Notes(other, table, prefix, !ConsumerRow.isPostgres(other) ? newRow
+                : "SELECT ?, 0, 0, 0, 0, ? WHERE NOT EXISTS (" + MissingRow.RESTORES + ") OR EXISTS"
+                        + " (SELECT 1 FROM pg_index WHERE indisunique AND indrelid = '" + table + "'::regclass)");
     }
 
     /** Returns the notes whose keys continue with a folder's name. */
     Notes in(String folder) {
-        return new Notes(jdbc, table, prefix + folder + "/");
+        return new Notes(jdbc, table, prefix + folder + "/", newRow);
     }
 
     Map<String, String> all() {
@@ -58,8 +63,8 @@ record Notes(JdbcTemplate jdbc, String table, String prefix) {
         String whole = value.toString();
         String text = whole.substring(0, Math.min(whole.length(), TEXT_CHARS_MAX));
         if (jdbc.update("UPDATE " + table + " SET retried = ? WHERE consumer = ?", text, prefix + key) == 0) {
-            jdbc.update("INSERT INTO " + table + " (consumer, next_instance, next_index, epoch, generation, retried)"
-                    + " VALUES (?, 0, 0, 0, 0, ?)", prefix + key, text);
+            jdbc.update("INSERT INTO " + table + " (consumer, next_instance, next_index, epoch, generation, retried) "
+                    + newRow, prefix + key, text);
         }
     }
 

@@ -2,11 +2,13 @@ package io.synod.spring.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.synod.Position;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -99,6 +101,20 @@ class RowAndTablesTests extends Shops {
         }
         reach(listeners, last);
         assertThat(rows()).containsExactly("a", "b");
+    }
+
+    @Test
+    void noSignOfLifeIsAddedUntilARestoreHasMadeThePrimaryKey() throws SQLException {
+        properties.put("revision", 1);
+        reach(start(manager, new Clearing()), append("a"));
+        String signs = " FROM synod_consumers WHERE consumer LIKE '%/running/1'";
+        until(() -> !jdbc.queryForList("SELECT 1" + signs).isEmpty());
+        try (Connection _ = DriverManager.getConnection(server().url() + "&ApplicationName=pg_restore")) {
+            jdbc.execute("ALTER TABLE synod_consumers DROP CONSTRAINT synod_consumers_pkey; DELETE" + signs);
+            await().during(Duration.ofSeconds(2)).until(() -> jdbc.queryForList("SELECT 1" + signs).isEmpty());
+            jdbc.execute("ALTER TABLE synod_consumers ADD PRIMARY KEY (consumer)");
+            until(() -> !jdbc.queryForList("SELECT 1" + signs).isEmpty());
+        }
     }
 
     @ParameterizedTest
