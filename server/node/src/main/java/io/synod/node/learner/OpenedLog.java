@@ -36,7 +36,7 @@ record OpenedLog(LearnerStorage storage, DeliveredLog log, @Nullable CheckpointS
         host.loop().whenEnded(() -> {
             Throwable failure = host.loop().failure();
             if (failure instanceof IncompatibleNodeException incompatible && incompatible.isOfAnotherLog()) {
-                availability.leaveOut("a recovery has left this learner out: " + incompatible);
+                availability.leaveOut("the cluster has left this learner out: " + incompatible);
             }
             if (failure != null) {
                 availability.stop("the learner has failed: " + failure.getMessage(), availability.isSuspect());
