@@ -45,6 +45,8 @@ class ErasureMarkTests {
         members = new Members(directory, 1);
         members.startAll(member -> member.property("paxos.cluster.forming-level", "" + level)
                 .property("paxos.limits.value-bytes-max", "2KB").property("paxos.timing.learner-lease", "1s"));
+        // A learner that does not know the level yet offers no mark, and then the command would ask for none.
+        await().until(() -> level < 7 || get("/api/values?stream=first").contains("erasureMark"));
         application = Synod.connect("synod://127.0.0.1:" + members.httpPort(0));
         Log<String> log = application.log(Codec.TEXT);
         var _ = log.streamNamed("first").update(_ -> Append.of("asks for a mark"));

@@ -46,13 +46,13 @@ class ErasuresAndOldCopiesTests {
         cluster.start(0);
         cluster.erase(ERASED);
         cluster.stop(0);
-        List<Path> lost = FileSearch.holding(cluster.data(0).resolve("store/engine"), ERASED);
 
         // Only a snapshot after the lost instances lets the learner go on without them.
         cluster.start(0);
         cluster.nodes.submit(VALUES_OF_A_SNAPSHOT);
         cluster.trim();
         cluster.stop(0);
+        List<Path> lost = FileSearch.holding(cluster.data(0).resolve("store/engine"), ERASED);
         assertThat(lost).isNotEmpty().allSatisfy(Files::delete);
         Files.move(cluster.data(0).resolve(LIST), directory.resolve("list"));
         return copy;
