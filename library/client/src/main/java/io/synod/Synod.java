@@ -352,6 +352,7 @@ public final class Synod implements AutoCloseable {
             callbacks.close();
             callbackWatch.close();
             attachment.end().run();
+            attachment.learners().workers().endThreads();
             Workers.BRIEF.endThreads();
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();

@@ -46,8 +46,13 @@ public final class HedgedCalls {
 
     /** Makes the calls on threads that are used again, as frequent calls need. */
     public HedgedCalls() {
+        this(new Workers(THREAD_NAME, Integer.MAX_VALUE));
+    }
+
+    /** Makes the calls on workers whose owner waits for their end. Their number must have no limit. */
+    public HedgedCalls(Workers threads) {
         this.scheduler = Scheduler.SYSTEM;
-        this.threads = new Workers(THREAD_NAME, Integer.MAX_VALUE);
+        this.threads = threads;
     }
 
     /** Makes each call on a new thread of a scheduler. */

@@ -9,12 +9,14 @@ import io.synod.Replicated;
 import io.synod.Synod;
 import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.key.HttpToken;
+import io.synod.internal.read.local.LocalLog;
 import io.synod.protocol.seal.SealKey;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
@@ -23,6 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class EmbeddedMembersTests {
@@ -59,6 +63,24 @@ class EmbeddedMembersTests {
                     Map.of("paxos.cluster.replicas", members.addresses(), "paxos.security.key-file",
                             keys.toString()))) {
                 assertThat(Counter.at(client).call().add(1)).isEqualTo(3);
+            }
+        }
+    }
+
+    /** The first read of an object loads the log's state in the background, and that may outlast the read. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    @Tag("slow")
+    void aMemberThatIsClosedRightAfterItsFirstReadLeavesNoTaskRunning(int count) {
+        try (Members members = new Members(directory, count)) {
+            members.startAll(node -> node);
+            Counter.at(members.synod(0)).call().add(1);
+            members.synod(0).close();
+            for (int round = 0; round < 20; round++) {
+                assertThat(Counter.at(members.start(0, node -> node)).read().sum()).isEqualTo(1);
+                members.synod(0).close();
+                assertThat(Thread.getAllStackTraces().values().stream().flatMap(Arrays::stream)
+                        .map(StackTraceElement::getClassName)).doesNotContain(LocalLog.class.getName());
             }
         }
     }

@@ -44,13 +44,13 @@ public final class Learners {
     private final boolean spreads;
     /** Counts round to the learner that gets all short reads, which then share messages and read indexes. */
     private final int home;
-    private final HedgedCalls subscriptions = new HedgedCalls();
-    private final HedgedCalls reads = new HedgedCalls();
+    private final Workers workers = new Workers("synod-question", Integer.MAX_VALUE);
+    private final HedgedCalls subscriptions = new HedgedCalls(workers);
+    private final HedgedCalls reads = new HedgedCalls(workers);
     private final ValueLimit valueLimit = new ValueLimit(this);
-    private final SnapshotWaiting snapshots = new SnapshotWaiting.OnThreads();
+    private final SnapshotWaiting snapshots = new SnapshotWaiting.OnThreads(new HedgedCalls(workers));
     /** The monitor of this field guards it. */
     private final LearnerComparison<LearnerCalls> comparison = new LearnerComparison<>();
-    private final Workers asking = new Workers("synod-question", Integer.MAX_VALUE);
 
     /** Makes learners that never change, in the order in which they are asked; there is at least one. */
     public Learners(List<LearnerCalls> all) {
@@ -135,6 +135,11 @@ public final class Learners {
         return all;
     }
 
+    /** Returns what runs calls to learners in the background. Whoever closes the connections ends its threads. */
+    public Workers workers() {
+        return workers;
+    }
+
     public HedgedCalls subscriptions() {
         return subscriptions;
     }
@@ -209,7 +214,7 @@ public final class Learners {
             return false;
         }
         synchronized (comparison) {
-            comparison.toAsk(all, System.nanoTime()).forEach(one -> asking.execute(() -> askForEnd(one)));
+            comparison.toAsk(all, System.nanoTime()).forEach(one -> workers.execute(() -> askForEnd(one)));
             return comparison.isOutrun(learner);
         }
     }

@@ -14,9 +14,7 @@ public interface SnapshotWaiting {
             HedgedCalls.Call<SnapshotCalls, R> call, long graceNanos) throws InterruptedException;
 
     /** Waits on threads that do not depend on the carriers of virtual threads. Thread-safe. */
-    final class OnThreads implements SnapshotWaiting {
-
-        private final HedgedCalls calls = new HedgedCalls();
+    record OnThreads(HedgedCalls calls) implements SnapshotWaiting {
 
         @Override
         public void sleep(long millis) throws InterruptedException {

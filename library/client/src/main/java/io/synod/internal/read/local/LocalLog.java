@@ -16,14 +16,11 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.role.Output;
 import io.synod.runtime.loop.EventLoop;
-import io.synod.runtime.thread.Scheduler;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class LocalLog {
 
     private static final int TRIES = 20;
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long RETRY_MILLIS = 50;
     private static final long QUIET_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     private final Client client;
@@ -116,36 +113,31 @@ public final class LocalLog {
         begun = true;
         heardNanos = System.nanoTime();
         client.follow(true);
-        attempts++;
-        long attempt = attempts;
+        long attempt = ++attempts;
         LogId log = client.logId();
-        Scheduler.SYSTEM.start("synod-log-state", () -> {
-            LogState state = isHeard() ? load(log, next - 1) : null;
-            var unused = loop.execute((now, effects) -> begin(attempt, log, state));
+        // If acceptors do not reach the node, it learns nothing. No thread waits for them, as close() could not end it.
+        var unused = readIndexes.ask().whenComplete((readIndex, failure) -> {
+            if (failure == null) {
+                learners.workers().execute(() -> begin(attempt, log, load(log, next - 1)));
+            } else {
+                begin(attempt, log, null);
+            }
         });
     }
 
-    /** Returns whether acceptors reach the node. If they do not, the node learns nothing. */
-    private boolean isHeard() {
-        try {
-            var unused = readIndexes.ask().join();
-            return true;
-        } catch (CompletionException e) {
-            return false;
-        }
-    }
-
     private void begin(long attempt, LogId log, @Nullable LogState state) {
-        if (!begun || attempt != attempts) {
-            return;
-        }
-        if (state == null) {
-            end();
-        } else {
-            run = attempt;
-            delivery.begin(log, state);
-            hasProgress = true;
-        }
+        var unused = loop.execute((now, effects) -> {
+            if (!begun || attempt != attempts) {
+                return;
+            }
+            if (state == null) {
+                end();
+            } else {
+                run = attempt;
+                delivery.begin(log, state);
+                hasProgress = true;
+            }
+        });
     }
 
     /** Asks learners for the log's state at this instance or a later one; returns null if no learner gives it. */
@@ -167,7 +159,7 @@ public final class LocalLog {
             if (state != null && state.position() >= instance) {
                 return state;
             }
-            LockSupport.parkNanos(RETRY_NANOS);
+            Thread.sleep(RETRY_MILLIS);
         }
         throw new IOException("it has not reached instance " + instance + " of log " + log);
     }
