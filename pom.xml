@@ -13,7 +13,7 @@
 
   <groupId>io.synod</groupId>
   <artifactId>synod-parent</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Synod</name>
   <description>An ordered, replicated log: Multi-Paxos over UDP</description>

@@ -320,7 +320,7 @@ spec:
               weight: 100
       containers:
         - name: client
-          image: "synod-client:0.7.0"
+          image: "synod-client:0.8.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -435,7 +435,7 @@ spec:
               topologyKey: kubernetes.io/hostname
       containers:
         - name: acceptor
-          image: "synod-acceptor:0.7.0"
+          image: "synod-acceptor:0.8.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -562,7 +562,7 @@ spec:
               weight: 100
       containers:
         - name: learner
-          image: "synod-learner:0.7.0"
+          image: "synod-learner:0.8.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -689,7 +689,7 @@ spec:
               weight: 100
       containers:
         - name: proposer
-          image: "synod-proposer:0.7.0"
+          image: "synod-proposer:0.8.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
@@ -839,7 +839,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: secrets
-          image: "synod-learner:0.7.0"
+          image: "synod-learner:0.8.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false

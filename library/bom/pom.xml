@@ -6,7 +6,7 @@
   <!-- Without a parent: an application that imports this shall not be given versions of anything else. -->
   <groupId>io.synod</groupId>
   <artifactId>synod-bom</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Synod bill of materials</name>
   <description>The versions of what applications use of Synod, to import</description>

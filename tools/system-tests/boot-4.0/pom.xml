@@ -13,7 +13,7 @@
 
   <groupId>io.synod</groupId>
   <artifactId>synod-tests-on-boot-4.0</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Synod starter on Spring Boot 4.0</name>
   <description>Runs the tests of the packaged starter once more, on the oldest Spring Boot that it supports</description>

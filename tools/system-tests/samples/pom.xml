@@ -13,7 +13,7 @@
 
   <groupId>io.synod</groupId>
   <artifactId>synod-samples</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Synod samples</name>
   <description>The parent of the applications that SamplesIT runs</description>

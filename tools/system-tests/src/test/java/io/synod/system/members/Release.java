@@ -15,7 +15,7 @@ public record Release(Path root, int level, Requirement requirement) {
 
     /** Returns the last release, or skips the test if there is no checkout of it. */
     public static Release last(Class<?> test) {
-        return require(test, Requirement.LAST_RELEASE, "SYNOD_LAST_RELEASE", 6);
+        return require(test, Requirement.LAST_RELEASE, "SYNOD_LAST_RELEASE", 7);
     }
 
     /** Returns version 0.4.0, or skips the test if there is no checkout of it. */
