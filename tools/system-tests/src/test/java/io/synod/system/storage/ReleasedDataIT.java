@@ -101,7 +101,6 @@ class ReleasedDataIT {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void aClusterOfVersion060ContinuesWithAllThatItHad() throws IOException, InterruptedException {
         requireContinued("released-cd276529.tar.xz");
     }
@@ -121,7 +120,6 @@ class ReleasedDataIT {
     }
 
     @Test
-    @Tag(Tags.SLOW)
     void aBackupOfVersion060IsRestoredWithAllThatItHad(@TempDir Path empty) throws IOException, InterruptedException {
         requireRestored("released-cd276529.tar.xz", empty);
     }
@@ -156,6 +154,70 @@ class ReleasedDataIT {
                 .contains("\"position\":\"2106:0\"", "\"parked\":[{\"position\":\"2105:0\"");
         assertThat(cluster.synod().run("submit", "and on").requireOk().out()).endsWith("\tand on\n");
         assertThat(cluster.exceptionsLogged()).isEmpty();
+    }
+
+    /** Each of the three learners has about twenty SST files, and has found the same damage in one of them. */
+    @Test
+    @Tag(Tags.SLOW)
+    void aClusterOfVersion070ContinuesWithItsHoleErasuresAndVotes() throws IOException, InterruptedException {
+        unpack("released-75ede733.tar.xz");
+        try (ProcessCluster cluster = ProcessCluster.resume(new Synod(directory), PORT_OFFSET_SINCE_050)) {
+            for (int id = 0; id < 3; id++) {
+                JsonNode acceptor = cluster.role("replica-" + id, "acceptor");
+                assertThat(acceptor.required("trimPoint").asLong()).isGreaterThanOrEqualTo(85);
+                assertThat(acceptor.required("highestInstance").asLong()).isGreaterThanOrEqualTo(122);
+                requireValuesAroundTheHole(cluster, "replica-" + id, id);
+            }
+            requireStateOfVersion070(cluster, "replica-0");
+        }
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
+    void aBackupOfVersion070IsRestoredWithItsHoleAndErasures(@TempDir Path empty)
+            throws IOException, InterruptedException {
+        unpack("released-75ede733.tar.xz");
+        try (ProcessCluster cluster = ProcessCluster.restored(empty, directory.resolve("backup"), "--acceptors", "1")) {
+            requireValuesAroundTheHole(cluster, "learner-0", 0);
+            requireStateOfVersion070(cluster, "learner-0");
+        }
+    }
+
+    /** The archive's {@code values.jsonl} has what the release printed from instance 8 on. */
+    private void requireValuesAroundTheHole(ProcessCluster cluster, String learner, int id) throws IOException {
+        assertThat(cluster.synod().run("tail", "--from", "8", "--format", "json", "--learner", String.valueOf(id))
+                .requireOk().out().lines()).as(learner)
+                .containsExactlyElementsOf(Files.readAllLines(directory.resolve("values.jsonl")));
+        assertThat(cluster.get(learner, "/api/values?limit=2").requireStatus(200).text()).contains("with a key",
+                "order 1 placed");
+        assertThat(cluster.get(learner, "/api/values?from=5").requireStatus(500).text()).contains("\"damagedFrom\":5",
+                "\"continuesAt\":8");
+    }
+
+    private static void requireStateOfVersion070(ProcessCluster cluster, String learner) {
+        assertThat(cluster.get(learner, "/api/checkpoints/latest").text()).isEqualTo("state at 40");
+        assertThat(cluster.submit("client-0", "order-4711", "with a key").text()).startsWith("{\"instance\":3,");
+        assertThat(cluster.synod().run("erasures").requireOk().out()).contains("filler", "guest-7");
+        assertThat(cluster.get(learner, "/api/consumers/state?name=invoices").text()).contains("\"position\":\"30:0\"");
+        assertThat(cluster.synod().run("submit", "and on").requireOk().out()).endsWith("\tand on\n");
+    }
+
+    /**
+     * The only learner was killed under load, and the other processes 0.3 s later. So about 800 of the values in
+     * {@code acknowledged.txt} are only in the write-ahead logs of the acceptors.
+     */
+    @Test
+    @Tag(Tags.SLOW)
+    void aClusterOfVersion070ThatWasKilledUnderLoadHasEveryAcknowledgedValue()
+            throws IOException, InterruptedException {
+        unpack("killed-0.7.0.tar.xz");
+        Synod synod = new Synod(directory);
+        try (ProcessCluster cluster = ProcessCluster.resume(synod, PORT_OFFSET_SINCE_050)) {
+            cluster.get("learner-0", "/api/position").requireStatus(200);
+            assertThat(synod.run("tail", "--from", "earliest").requireOk().out())
+                    .startsWith(Files.readString(directory.resolve("acknowledged.txt")));
+            assertThat(cluster.exceptionsLogged()).isEmpty();
+        }
     }
 
     /** The checkpoint has a snapshot of format 7, with a consumer that is owned and has parked a value. */
