@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,6 +26,9 @@ import java.util.stream.Stream;
 /**
  * File operations whose results survive a power cut. No other class of the product syncs a file, apart from RocksDB.
  *
+ * <p>A new directory has the mode 0700 from its creation on, since stores and backups hold values unencrypted. A
+ * directory that exists is never changed. Without POSIX modes, a new directory inherits the rights of its parent.
+ *
  * <p>Java cannot open a directory on Windows, and so cannot sync it. NTFS writes changes of names to its journal in
  * their order, and the sync of a changed file also writes that journal.
  */
@@ -32,6 +37,7 @@ public final class StoreFiles {
     public static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 
     private static final int WRITE_BYTES_MAX = 1 << 16;
+    private static final String CLOSED = "rwx------";
 
     /** What a file is to have. */
     @FunctionalInterface
@@ -109,11 +115,32 @@ public final class StoreFiles {
         for (Path at = directory.toAbsolutePath(); at != null && !Files.isDirectory(at); at = at.getParent()) {
             missing.add(at);
         }
-        Files.createDirectories(directory);
+        createUnsyncedDirectories(directory);
         for (Path made : missing) {
             syncParent(made);
         }
         return directory;
+    }
+
+    /** As {@link #createDirectories}, for directories that are synced later, or that a crash may take. */
+    public static Path createUnsyncedDirectories(Path directory) throws IOException {
+        Files.createDirectories(directory, forOwner(directory));
+        return directory;
+    }
+
+    /**
+     * Makes one directory, which is not durable yet, and returns it.
+     *
+     * @throws java.nio.file.FileAlreadyExistsException if it exists
+     */
+    public static Path createUnsyncedDirectory(Path directory) throws IOException {
+        return Files.createDirectory(directory, forOwner(directory));
+    }
+
+    private static FileAttribute<?>[] forOwner(Path directory) {
+        return directory.getFileSystem().supportedFileAttributeViews().contains("posix")
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(CLOSED))}
+                : new FileAttribute<?>[0];
     }
 
     /** Makes the name of a file or directory durable, or its absence. */

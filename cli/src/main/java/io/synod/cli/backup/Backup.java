@@ -205,7 +205,7 @@ public record Backup(Path path, BackupNote note) {
         for (String file : hasChecksums() ? new TreeSet<>(note.files().keySet()) : ownFiles()) {
             if (Files.isRegularFile(path.resolve(file))) {
                 Path to = target.resolve(file);
-                Files.createDirectories(to.getParent());
+                StoreFiles.createUnsyncedDirectories(StoreFiles.parentOf(to));
                 try (var in = Files.newInputStream(path.resolve(file))) {
                     FileSum sum = FileSum.ofCopy(in, to);
                     copied.put(file, sum);

@@ -149,7 +149,7 @@ public class BackupDirectory {
     /** Returns an empty directory in which the files of the next backup are gathered. */
     Path beginGathering() throws IOException {
         dropGathered();
-        return Files.createDirectory(gathered);
+        return StoreFiles.createUnsyncedDirectory(gathered);
     }
 
     /** Deletes the files that were gathered for an abandoned backup. */

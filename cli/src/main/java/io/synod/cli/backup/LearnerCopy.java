@@ -12,6 +12,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
@@ -139,7 +140,7 @@ final class LearnerCopy implements AutoCloseable {
         Backup present = Backup.readIfSound(former);
         for (Path folder : offered.files().keySet().stream().map(file -> target.resolve(file).getParent()).distinct()
                 .toList()) {
-            Files.createDirectories(folder);
+            StoreFiles.createUnsyncedDirectories(folder);
         }
         AtomicLong done = new AtomicLong();
         try (var _ = progress.during("copying", done, offered.bytes())) {

@@ -65,7 +65,7 @@ public record LocalCluster(DataDirectory data, Launch launch) {
     private void launch(ServiceName service) throws IOException {
         String token = randomHex(8);
         Path log = data.logFile(service);
-        Files.createDirectories(log.getParent());
+        StoreFiles.createUnsyncedDirectories(StoreFiles.parentOf(log));
         List<String> command = new ArrayList<>(detached());
         command.addAll(launch.command(service, token));
         ProcessBuilder builder = new ProcessBuilder(command)

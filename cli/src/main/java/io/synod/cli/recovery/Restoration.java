@@ -86,7 +86,7 @@ final class Restoration implements AutoCloseable {
     BackupNote copy(Backup backup, NodeType type, String called, Progress progress) throws IOException {
         StoreFiles.deleteTree(forming);
         Path learner = target.learnerDirectory(new ServiceName(type, backup.note().learner()));
-        Path copy = Files.createDirectories(forming.resolve(target.stores().relativize(learner)));
+        Path copy = StoreFiles.createUnsyncedDirectories(forming.resolve(target.stores().relativize(learner)));
         BackupNote note = BackupCheck.copyWhole(backup, copy, called, progress);
         try (var _ = progress.during(() -> "syncing the copy")) {
             StoreFiles.syncTree(forming);

@@ -13,6 +13,7 @@ import io.synod.protocol.membership.Continuation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,18 @@ class BackupDirectoryTests {
         BackupNote note = new BackupNote("orders", 1, continues, 1, Map.of(BackupLayout.IDENTITY, FileSum.of(file)));
         directory.replace(note, keepFormer, Set.of());
         return note;
+    }
+
+    @Test
+    void otherUsersCanEnterNeitherANewDirectoryNorTheFolderOfTheFiles() throws IOException {
+        BackupDirectory directory = directory(path.resolve("new"));
+
+        try (var _ = directory.lockToWrite()) {
+            for (Path made : List.of(path.resolve("new"), directory.beginGathering())) {
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(made))).as("%s", made)
+                        .isEqualTo("rwx------");
+            }
+        }
     }
 
     @Test

@@ -13,12 +13,15 @@ import io.synod.Replicated;
 import io.synod.Snapshots;
 import io.synod.Synod;
 import io.synod.SynodException;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.seal.SealKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.Security;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +30,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +55,29 @@ class SingleNodeTests {
         try (Synod synod = EmbeddedSynod.open(directory); LogReader<String> reader = synod.log(Codec.TEXT).readAll()) {
             for (String expected : List.of("run 500", "run 1000", "run 1500")) {
                 assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo(expected);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @DisabledOnOs(OS.WINDOWS)
+    void otherUsersCanEnterNoDirectoryThatTheNodeHasMade(boolean madeByUser) throws IOException {
+        Path data = directory.resolve("data");
+        List<Path> usersOwn = madeByUser ? List.of(data, data.resolve("acceptor"), data.resolve("learner")) : List.of();
+        for (Path own : usersOwn) {
+            Files.setPosixFilePermissions(Files.createDirectory(own), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        try (Synod synod = EmbeddedSynod.open(data)) {
+            synod.log(Codec.TEXT).append("1 Elm Street", "a-key").join();
+        }
+
+        for (Path path : StoreFiles.tree(data)) {
+            if (Files.isDirectory(path) && (path.equals(data) || usersOwn.contains(path.getParent()))) {
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path))).as("%s", path)
+                        .isEqualTo(usersOwn.contains(path) ? "rwxr-xr-x" : "rwx------");
+            } else if (usersOwn.contains(path.getParent())) {
+                assertThat(path).content(StandardCharsets.ISO_8859_1).doesNotContain("Elm Street");
             }
         }
     }

@@ -37,7 +37,7 @@ final class Replacement implements AutoCloseable {
         this.replaced = replaced;
         familyId = engine.family(family).getID();
         forming = Files.createTempDirectory(
-                Files.createDirectories(engine.directory().resolveSibling(SortedFiles.REPLACEMENTS)), "");
+                StoreFiles.createUnsyncedDirectories(engine.directory().resolveSibling(SortedFiles.REPLACEMENTS)), "");
     }
 
     /** Adds a record with a higher key than all before. */

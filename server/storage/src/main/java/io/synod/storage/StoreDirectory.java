@@ -197,7 +197,7 @@ public final class StoreDirectory implements AutoCloseable {
         Path forming = path.resolve("store.forming");
         // No role has voted with a store that an earlier start did not finish creating.
         StoreFiles.deleteTree(forming);
-        Files.createDirectory(forming);
+        StoreFiles.createUnsyncedDirectory(forming);
         maker.make(forming.resolve("engine"), fresh);
         StoreFiles.write(forming.resolve(IDENTITY), fresh.toLines());
         StoreFiles.move(forming, store);

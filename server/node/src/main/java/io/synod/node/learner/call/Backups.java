@@ -5,6 +5,7 @@ import io.synod.answer.BackupManifest;
 import io.synod.answer.ProblemType;
 import io.synod.backup.BackupLayout;
 import io.synod.backup.FileSum;
+import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
 import io.synod.node.learner.checkpoint.CheckpointStore;
@@ -215,10 +216,10 @@ public final class Backups {
     private synchronized Taken link(StoreCopy copy, DurableLearnerStore durable) throws IOException {
         copy.begin(log::erasedThrough);
         unread.keySet().removeIf(Files::notExists);
-        Path directory = Files.createDirectories(copy.path());
+        Path directory = StoreFiles.createUnsyncedDirectories(copy.path());
         FileTime begun = Files.getLastModifiedTime(directory);
         // The checkpoints come first, since one that is stored after the log was copied may lie beyond its end.
-        Path linked = Files.createDirectory(directory.resolve(BackupLayout.CHECKPOINTS));
+        Path linked = StoreFiles.createUnsyncedDirectory(directory.resolve(BackupLayout.CHECKPOINTS));
         if (checkpoints != null) {
             checkpoints.linkForBackup(linked, log.first());
         }

@@ -1,5 +1,6 @@
 package io.synod.node.learner.index;
 
+import io.synod.file.StoreFiles;
 import io.synod.storage.EngineFiles;
 import io.synod.storage.EngineVersion;
 import java.io.IOException;
@@ -113,7 +114,8 @@ final class RocksIndexEngine implements IndexEngine {
         if (Files.exists(directory.resolve("CURRENT"))) {
             EngineFiles.requireOpenable(directory);
         }
-        return new RocksIndexEngine(directory);
+        // RocksDB would make the directory open to all users.
+        return new RocksIndexEngine(StoreFiles.createUnsyncedDirectories(directory));
     }
 
     private interface Call {

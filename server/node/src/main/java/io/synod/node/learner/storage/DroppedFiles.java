@@ -182,7 +182,7 @@ public final class DroppedFiles {
 
     private Path beginPartial(String below) throws IOException {
         StoreFiles.deleteTree(partial);
-        return Files.createDirectories(partial.resolve(below));
+        return StoreFiles.createUnsyncedDirectories(partial.resolve(below));
     }
 
     /** The time ends the name, which therefore differs from that of a remnant that is named after a commit. */

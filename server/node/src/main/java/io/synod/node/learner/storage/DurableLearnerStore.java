@@ -29,7 +29,6 @@ import io.synod.storage.StoreOpening;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -471,7 +470,7 @@ public final class DurableLearnerStore implements LearnerStore {
      */
     public void copyTo(Path target) throws IOException {
         StoreDirectory opened = Objects.requireNonNull(directory);
-        Files.createDirectories(target);
+        StoreFiles.createUnsyncedDirectories(target);
         // The store's own note may lag, or may already lack a hole that is filled during the copy.
         StoreDamage before = damage.get();
         records.use(engine -> engine.copyTo(target.resolve(opened.engine().getFileName())));

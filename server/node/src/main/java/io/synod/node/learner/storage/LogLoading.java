@@ -94,7 +94,7 @@ final class LogLoading {
                 Path learner = copy.resolve(BackupLayout.LEARNER);
                 link(opened, engine, learner);
                 // The learner deletes the checkpoints of a former log first.
-                Path checkpoints = Files.createDirectory(learner.resolve(BackupLayout.CHECKPOINTS));
+                Path checkpoints = StoreFiles.createUnsyncedDirectory(learner.resolve(BackupLayout.CHECKPOINTS));
                 for (Path file : CheckpointFiles.in(path.resolve(BackupLayout.CHECKPOINTS))) {
                     StoreFiles.linkOrCopy(file, checkpoints.resolve(file.getFileName()));
                 }
@@ -179,7 +179,7 @@ final class LogLoading {
     }
 
     private static void link(StoreDirectory opened, LogTable engine, Path copy) throws IOException {
-        Path store = Files.createDirectories(copy.resolve(BackupLayout.STORE));
+        Path store = StoreFiles.createUnsyncedDirectories(copy.resolve(BackupLayout.STORE));
         engine.copyTo(store.resolve(opened.engine().getFileName()));
         opened.copyNotesTo(store);
     }

@@ -89,7 +89,7 @@ public final class StoreCopies implements AutoCloseable {
     static Path make(Path target, Content content) throws IOException {
         Path partial = target.resolveSibling(PARTIAL);
         StoreFiles.deleteTree(partial);
-        content.writeTo(Files.createDirectory(partial));
+        content.writeTo(StoreFiles.createUnsyncedDirectory(partial));
         StoreFiles.syncTree(partial);
         StoreFiles.move(partial, target);
         return target;
