@@ -688,7 +688,7 @@ public class Acceptor implements Role {
                 .map(one -> new AcceptorView.Registered(one.node().toString(), one.batches())).toList();
         return new AcceptorView(settings.id(), formation.status(), formation.reason(), formation.own(),
                 formation.noted(), formation.logId(), promised, leader.ballot(), leader.silentMicros(nowNanos),
-                watermark, accepted.trimPoint(), trimming.asked(), trimming.excluded(),
+                watermark, accepted.trimPoint(), trimming.asked(), trimming.min(), trimming.excluded(),
                 trimming.leftOut(nowNanos), trimming.durable(), accepted.highest(), accepted.stored(), accepted.bytes(),
                 accepted.used(), accepted.isDiskNearlyFull(), rejoinView(), formation.removed(), registered,
                 counters.snapshot());

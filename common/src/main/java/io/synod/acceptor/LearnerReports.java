@@ -101,9 +101,20 @@ final class LearnerReports {
 
     /** Returns the learners that have a disk, as far as this acceptor knows. */
     Ids withDisks() {
-        return Ids.of(learners.stream()
-                .filter(learner -> storageIds[learner].isKnown() ? !storageIds[learner].isInMemory() : presumesDisks)
-                .boxed().toList());
+        return Ids.of(learners.stream().filter(this::hasDisk).boxed().toList());
+    }
+
+    /** Returns how many learners have a disk, as far as this acceptor knows. */
+    int disks() {
+        int count = 0;
+        for (int learner = 0; learner < learners.end(); learner++) {
+            count += learners.contains(learner) && hasDisk(learner) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private boolean hasDisk(int learner) {
+        return storageIds[learner].isKnown() ? !storageIds[learner].isInMemory() : presumesDisks;
     }
 
     /** Returns whether any learner has reported that it has no disk. */

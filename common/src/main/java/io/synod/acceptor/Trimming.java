@@ -131,12 +131,13 @@ final class Trimming {
     }
 
     private void trimAsFarAsAllowed(long nowNanos, Effects effects) {
-        long to = allowedBy(learners, quorum, nowNanos);
+        int min = min();
+        long to = allowedBy(learners, quorum, min, nowNanos);
         if (to > accepted.trimPoint() && reports.isAnyInMemory()) {
             Ids disks = reports.withDisks();
             if (reports.awaitsAny(disks)) {
-                int diskQuorum = Math.max(settings.trimMin(), Math.min(quorum, disks.count() / 2 + 1));
-                to = Math.min(to, allowedBy(disks, diskQuorum, nowNanos));
+                int diskQuorum = Math.max(min, Math.min(quorum, disks.count() / 2 + 1));
+                to = Math.min(to, allowedBy(disks, diskQuorum, min, nowNanos));
             }
         }
         if (to > accepted.trimPoint()) {
@@ -146,21 +147,26 @@ final class Trimming {
     }
 
     /** Returns the instance up to which the reports of some learners allow the trim that was asked for. */
-    private long allowedBy(Ids among, int usualQuorum, long nowNanos) {
+    private long allowedBy(Ids among, int usualQuorum, int min, long nowNanos) {
         long to = rules.trimBound(reports.asked(), reports.durableAt(among, usualQuorum));
         if (to < lastOfFormer) {
-            int needed = rules.trimQuorumAfterChange(usualQuorum, settings.trimMin(),
+            int needed = rules.trimQuorumAfterChange(usualQuorum, min,
                     reports.heardWithin(among, settings.leaseNanos(), nowNanos));
             to = Math.max(to,
                     Math.min(lastOfFormer, rules.trimBound(reports.asked(), reports.durableAt(among, needed))));
         }
         if (rules.mayTrimByMin(accepted.isNearlyFull())) {
-            long most = rules.trimBound(reports.asked(), reports.durableAt(among, settings.trimMin()));
+            long most = rules.trimBound(reports.asked(), reports.durableAt(among, min));
             // Trim only until the acceptor is half full, so that slower learners can still fetch the remaining
             // instances from this acceptor.
             to = most <= accepted.trimPoint() ? to : Math.max(to, Math.min(most, accepted.halfFullPoint()));
         }
         return to;
+    }
+
+    /** Returns the smaller trim quorum, whose default follows the present learners. */
+    int min() {
+        return AcceptorSettings.trimMinOf(settings.trimMin(), quorum, reports.disks());
     }
 
     /** Starts measuring the silence of every learner from now. */

@@ -11,6 +11,7 @@ import static io.synod.cluster.property.PaxosProperties.PROPOSER_COUNT;
 import static io.synod.cluster.property.PaxosProperties.REPLICAS;
 import static io.synod.cluster.property.PaxosProperties.REPLICA_COUNT;
 
+import io.synod.acceptor.setup.AcceptorSettings;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.Property;
 import io.synod.cluster.property.PropertyValues;
@@ -194,7 +195,7 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
      * Returns how many learners must hold an instance before a nearly full acceptor trims it.
      *
      * @param size the value of {@code paxos.quorum.trim-min}. If it is null, the result is {@code trim}; if both are
-     *     null, the result is 1
+     *     null, the result is {@link AcceptorSettings#TRIM_MIN_BY_DISKS}
      * @param trim the size of the trim quorum; null for a majority
      */
     public int trimMin(@Nullable Integer size, @Nullable Integer trim) {
@@ -203,7 +204,7 @@ public record ClusterAddresses(String name, ClusterLayout layout, Map<NodeId, Pe
             throw new ConfigurationException(QUORUM + "trim-min", size,
                     Ranges.between(1, most) + ", since " + QUORUM + "trim is " + most);
         }
-        return size != null ? size : trim != null ? trim : 1;
+        return size != null ? size : trim != null ? trim : AcceptorSettings.TRIM_MIN_BY_DISKS;
     }
 
     private static int sizeOfQuorum(String name, @Nullable Integer size, int usual, int of, String whom) {

@@ -65,7 +65,7 @@ record MembershipChanges(int self, ProposerRules rules, Election election, Known
         int needed = rules.trimmedBeforeChange(all.newest().quorums());
         return trimmed >= needed ? null
                 : "everything up to instance " + below + " must be trimmed, and " + trimmed + " of the " + needed
-                        + " acceptors needed have done that; they wait until learners hold it";
+                        + " acceptors needed have done that; they wait until enough learners hold it";
     }
 
     /**

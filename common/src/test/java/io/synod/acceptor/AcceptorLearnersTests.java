@@ -45,6 +45,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What learners, clients and leaders ask of an acceptor, and what it tells them. */
@@ -456,6 +457,36 @@ class AcceptorLearnersTests {
         assertThat(full.view().leftOut()).containsExactly(1, 2);
         full.report(1, 1, 26);
         assertThat(full.view().leftOut()).containsExactly(2);
+    }
+
+    /** Learner 0 has a disk and all instances, and the others have reported that they hold nothing. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # learners in memory, trim quorum, chosen trim-min, copies that a trim needs
+            0, 2, 0, 2
+            0, 3, 0, 2
+            1, 2, 0, 1
+            0, 1, 0, 1
+            0, 2, 1, 1
+            """)
+    void s9ByDefaultThreeDisksKeepTwoCopiesOfWhatANearlyFullAcceptorTrims(int inMemory, int quorum, int min,
+            int copies) {
+        AcceptorBench full = new AcceptorBench(AcceptorBench.SETTINGS.withTrimQuorum(quorum, min));
+        for (long instance = 1; instance <= 9; instance++) {
+            full.accept(BALLOT, instance, VALUE);
+        }
+        full.report(0, 1, 9);
+        full.report(1, 1, 0);
+        if (inMemory == 1) {
+            reportFromMemory(full, 2, 0);
+        }
+        full.give(AcceptorBench.learner(0), new TrimRequest(AcceptorBench.LOG, 8, List.of(), 0));
+        full.acceptor.diskNearlyFull(true);
+        full.pass(0);
+        assertThat(full.view().trimPoint()).isEqualTo(copies == 1 ? 8 : 0);
+
+        full.report(1, 1, 9);
+        assertThat(full.view().trimPoint()).as("learner 2 is never waited for").isEqualTo(8);
     }
 
     /** S9: a disk that is nearly full is a store that is. */

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param quorums the quorum sizes, for as many acceptors as the layout has
  * @param trimQuorum how many configured learners must hold an instance durably before it may be trimmed; 0 is allowed
  *     only if there are no learners, in which case nothing is ever trimmed
- * @param trimMin the smaller trim quorum, which is enough if the acceptor is nearly full or members have changed
+ * @param trimMin the smaller trim quorum, which is enough if the acceptor is nearly full or members have changed;
+ *     {@link #TRIM_MIN_BY_DISKS} unless somebody has chosen it
  * @param heartbeatIntervalNanos how often the acceptor sends beacons, and how often it repeats its requests to form the
  *     log
  * @param leaseNanos how long a learner stays registered unless it renews its registration
@@ -52,6 +53,9 @@ public record AcceptorSettings(
         @Nullable Continuation continuation,
         int formingLevel) {
 
+    /** Stands for the smaller trim quorum that follows the number of learners with disks. */
+    public static final int TRIM_MIN_BY_DISKS = 0;
+
     public AcceptorSettings {
         if (quorums.acceptors() != layout.acceptorIds().count()) {
             throw new IllegalArgumentException("quorums are of " + quorums.acceptors() + " acceptors, the cluster has "
@@ -59,7 +63,7 @@ public record AcceptorSettings(
         }
         SettingRange.requireBetween("id", id, 0, layout.acceptors() - 1L);
         SettingRange.requireBetween("trimQuorum", trimQuorum, Math.min(1, layout.learners()), layout.learners());
-        SettingRange.requireBetween("trimMin", trimMin, Math.min(1, layout.learners()), trimQuorum);
+        SettingRange.requireBetween("trimMin", trimMin, TRIM_MIN_BY_DISKS, trimQuorum);
         SettingRange.requireAtLeast("heartbeatIntervalNanos", heartbeatIntervalNanos, 1);
         SettingRange.requireBetween("leaseNanos", leaseNanos, heartbeatIntervalNanos, Long.MAX_VALUE / 2);
         SettingRange.requireBetween("formingLevel", formingLevel, Levels.OWN.lowest(), Levels.OWN.highest());
@@ -74,6 +78,17 @@ public record AcceptorSettings(
         SettingRange.requireBetween("cachedBytesMax", cachedBytesMax, 0, Long.MAX_VALUE / 2);
     }
 
+    /**
+     * Returns the smaller trim quorum that applies (rule S9). By default, a cluster that can spare one of its disks
+     * never relies on a single copy. A cluster with fewer disks must, or one failed learner would stop it.
+     *
+     * @param chosen a {@link #trimMin}
+     * @param disks how many learners have disks
+     */
+    public static int trimMinOf(int chosen, int trimQuorum, int disks) {
+        return chosen != TRIM_MIN_BY_DISKS ? chosen : Math.min(trimQuorum, disks >= 3 ? 2 : 1);
+    }
+
     /** Returns the membership that these settings describe, with the given protocol level. */
     public Membership configured(int level) {
         return Membership.configured(level, layout, quorums, trimQuorum);
@@ -81,7 +96,7 @@ public record AcceptorSettings(
 
     /** Returns the defaults for an acceptor. */
     public static AcceptorSettings of(int id, ClusterLayout layout, Quorums quorums) {
-        return new AcceptorSettings(id, layout, quorums, layout.learnerMajority(), Math.min(1, layout.learners()),
+        return new AcceptorSettings(id, layout, quorums, layout.learnerMajority(), TRIM_MIN_BY_DISKS,
                 50_000_000L, 3_000_000_000L, 1_024, ProtocolLimits.DATAGRAM_BYTES_MAX, 8, 4_096, 128 << 10, 1 << 20,
                 256L << 20, 256L << 10, null, Levels.OLDEST);
     }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param watermark the instance up to which it knows all instances to be decided
  * @param trimPoint its trim point
  * @param trimAsked the highest trim point that a learner has requested
+ * @param trimMin how many learners must hold an instance before it trims when it is nearly full, or members change
  * @param trimExcluded the ids of learners that it does not wait for when it trims, by rising id
  * @param leftOut the ids of learners that lack trimmed instances and must take them from another learner, by rising id
  * @param held the instance up to which each configured learner has reported its log to be durable, by learner id
@@ -50,6 +51,7 @@ public record AcceptorView(
         long watermark,
         long trimPoint,
         long trimAsked,
+        int trimMin,
         List<Integer> trimExcluded,
         List<Integer> leftOut,
         List<Long> held,

@@ -74,7 +74,8 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster's nodes and their addresses
  * @param quorums the acceptors' quorums
  * @param trimQuorum how many learners must hold an instance before it is trimmed
- * @param trimMin how many learners must hold an instance before a nearly full acceptor trims it
+ * @param trimMin how many learners must hold an instance before a nearly full acceptor trims it; 0 if that follows
+ *     the number of learners with disks
  * @param timing the times that the cluster agrees on
  * @param continuation the parts of former logs that the log takes over; null if there are none
  * @param udp how the node's socket is bound

@@ -89,7 +89,7 @@ public record ProposerPart(MemberCalls members, LeaderCalls leader, RoleProbe<Pr
                 .withBatching(batching)
                 .withWindow(window)
                 .withQueue(ProposerSettings.Queue.DEFAULT.with(properties.get(QUEUED_ENTRIES_MAX), queuedBytesMax))
-                // A minimum that only follows from the trim quorum shrinks with the learners, as that quorum does.
+                // A minimum that nobody has set by its own property shrinks with the learners.
                 .withChanges(new ProposerSettings.Changes(Memberships.ALPHA,
                         properties.find(QUORUM_TRIM_MIN) == null ? 1 : description.trimMin()));
     }

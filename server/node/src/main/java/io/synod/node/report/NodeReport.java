@@ -1,5 +1,7 @@
 package io.synod.node.report;
 
+import io.synod.acceptor.setup.AcceptorSettings;
+import io.synod.acceptor.view.AcceptorView;
 import io.synod.answer.NodeDescriptor;
 import io.synod.answer.NodeDescriptor.ClusterInfo;
 import io.synod.answer.NodeDescriptor.KeyInfo;
@@ -102,10 +104,13 @@ public final class NodeReport {
         Memberships known = node.memberships();
         Membership now = known.newest();
         Continuation continuation = description.continuation();
+        int trimQuorum = now.number() == 0 ? description.trimQuorum() : now.trimQuorum();
+        // Only an acceptor knows which learners have disks.
+        AcceptorView acceptor = current == null ? null : current.of(RoleType.ACCEPTOR, AcceptorView.class);
+        int trimMin = acceptor != null ? acceptor.trimMin()
+                : AcceptorSettings.trimMinOf(description.trimMin(), trimQuorum, now.learners().size());
         return new ClusterInfo(description.cluster().name(), now.acceptors().size(), now.proposers().size(),
-                now.learners().size(), now.replicas(), now.quorums(),
-                now.number() == 0 ? description.trimQuorum() : now.trimQuorum(), description.trimMin(),
-                membersInfo(now),
+                now.learners().size(), now.replicas(), now.quorums(), trimQuorum, trimMin, membersInfo(now),
                 now.level(), current == null ? List.of() : current.olderClients(),
                 known.logId().isKnown() ? known.logId().toString() : null,
                 continuation == null ? null : continuation.toString(),

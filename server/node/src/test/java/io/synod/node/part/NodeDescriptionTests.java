@@ -45,14 +45,15 @@ class NodeDescriptionTests {
     /** What was configured before there was a smaller quorum keeps its meaning. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            cluster.learner-count=1                                   | 1 | 1
-            cluster.learner-count=2                                   | 2 | 1
-            cluster.learner-count=5                                   | 3 | 1
+            cluster.learner-count=1                                   | 1 | 0
+            cluster.learner-count=2                                   | 2 | 0
+            cluster.learner-count=5                                   | 3 | 0
+            cluster.learner-count=5 quorum.trim-min=1                 | 3 | 1
             cluster.learner-count=5 quorum.trim-min=2                 | 3 | 2
             cluster.learner-count=5 quorum.trim=4                     | 4 | 4
             cluster.learner-count=5 quorum.trim=4 quorum.trim-min=1   | 4 | 1
             """)
-    void aMajorityOfLearnersHoldsWhatIsTrimmedAndOneWhereAcceptorsAreNearlyFull(String properties, int quorum,
+    void aMajorityOfLearnersHoldsWhatIsTrimmedAndTheSmallerQuorumIsOpenUnlessSet(String properties, int quorum,
             int min) {
         NodeDescription node = describe(("role=acceptor " + properties).split(" "));
         assertThat(node.trimQuorum()).isEqualTo(quorum);

@@ -30,7 +30,7 @@ public final class TrimCheck {
      *
      * @param learners the learners that are configured
      * @param quorum at how many of them an instance must be durable before it is trimmed
-     * @param min at how many where the acceptor is nearly full
+     * @param min at how many where the acceptor is nearly full; 0 for the default of learners that all have disks
      * @param leaseNanos how long it waits for a silent learner at least
      * @param instancesMax how many instances it stores
      * @param bytesMax how many bytes
@@ -183,8 +183,8 @@ public final class TrimCheck {
             durable += !excluded[learner] && report != null && report.held() >= point ? 1 : 0;
         }
         boolean nearlyFull = highest - trimPoint > limits.instancesMax() * 0.75 || bytes > limits.bytesMax() * 0.75;
-        int needed = nearlyFull ? limits.min()
-                : Math.max(limits.min(), point <= lastOfFormer ? Math.min(quorum, heard) : quorum);
+        int min = limits.min() > 0 ? limits.min() : learners.count() >= 3 && quorum >= 2 ? 2 : 1;
+        int needed = nearlyFull ? min : Math.max(min, point <= lastOfFormer ? Math.min(quorum, heard) : quorum);
         if (durable < Math.max(1, Math.min(needed, waitedFor))) {
             throw RunFailure.safety("S9",
                     "%s trims to %d, which is durable at %d of the %d learners that it waits for; %d are needed (it"

@@ -182,7 +182,11 @@ public final class LivenessCheck {
     private boolean canTrim() {
         int[] delivering = Arrays.stream(learners()).filter(this::canDeliver).toArray();
         boolean asks = Arrays.stream(delivering).anyMatch(id -> settings.allTrim() || id == 0);
-        return settings.trimEvery() > 0 && asks && delivering.length >= settings.trimMin();
+        return settings.trimEvery() > 0 && asks && delivering.length >= trimMin();
+    }
+
+    private int trimMin() {
+        return settings.trimMin() > 0 ? settings.trimMin() : learners().length >= 3 ? 2 : 1;
     }
 
     private boolean isFull() {
@@ -274,7 +278,7 @@ public final class LivenessCheck {
      */
     private @Nullable String openChange() {
         long delivering = Arrays.stream(learners()).filter(id -> !gone.test(id) && !checker.isStopped(id)).count();
-        if (delivering < Math.max(1, settings.trimMin()) || Arrays.stream(learners()).anyMatch(this::isLost)) {
+        if (delivering < trimMin() || Arrays.stream(learners()).anyMatch(this::isLost)) {
             return null;
         }
         for (HostedRoles roles : hostedRoles) {

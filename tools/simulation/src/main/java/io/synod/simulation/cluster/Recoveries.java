@@ -225,7 +225,7 @@ final class Recoveries implements ClusterListener {
         for (RoleType role : List.of(RoleType.ACCEPTOR, RoleType.PROPOSER, RoleType.LEARNER)) {
             List<Host> others = new ArrayList<>(
                     among.stream().filter(host -> host.type().hosts(role) && !chosen.contains(host)).toList());
-            int needed = role == RoleType.LEARNER ? around.options().cluster().trimMin() : 1;
+            int needed = role == RoleType.LEARNER ? Math.max(1, around.options().cluster().trimMin()) : 1;
             while (ids(chosen, role).count() < needed && !others.isEmpty()) {
                 chosen.add(others.remove(random.between(0, others.size() - 1)));
             }

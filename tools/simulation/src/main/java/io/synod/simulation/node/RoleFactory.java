@@ -135,7 +135,8 @@ public final class RoleFactory {
     /** What acceptors go by when they trim. */
     public TrimCheck.Limits trims() {
         return new TrimCheck.Limits(founders.learnerIds(),
-                Math.min(cluster.trimQuorum(), founders.learnerIds().count()), cluster.trimMin(), LEASE_NANOS,
+                Math.min(cluster.trimQuorum(), founders.learnerIds().count()),
+                cluster.learnerMemory() ? Math.max(1, cluster.trimMin()) : cluster.trimMin(), LEASE_NANOS,
                 cluster.storedInstancesMax(), STORED_BYTES_MAX, continuation == null ? 0 : continuation.instance());
     }
 
@@ -242,7 +243,8 @@ public final class RoleFactory {
                                 : settings.queue())
                 .withWindow(settings.window().withInstancesMax(cluster.inFlightMax()))
                 .withChanges(new ProposerSettings.Changes(
-                        Math.max(options.members().distance(), cluster.inFlightMax()), cluster.trimMin()));
+                        Math.max(options.members().distance(), cluster.inFlightMax()),
+                        Math.max(1, cluster.trimMin())));
     }
 
     private LearnerSettings learner(int id) {

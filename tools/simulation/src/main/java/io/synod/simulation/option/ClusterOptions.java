@@ -1,5 +1,6 @@
 package io.synod.simulation.option;
 
+import io.synod.acceptor.setup.AcceptorSettings;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
@@ -25,7 +26,7 @@ import io.synod.simulation.random.SeededRandom;
  * @param storedInstancesMax how many instances an acceptor stores
  * @param learnerWindow how many undelivered instances a learner keeps
  * @param trimQuorum at how many learners an instance must be durable before it is trimmed
- * @param trimMin at how many of them where an acceptor is nearly full
+ * @param trimMin at how many of them where an acceptor is nearly full; 0 for the default, which follows the disks
  * @param trimEvery how often a trim is asked for, in instances; 0 for never
  * @param allTrim whether every learner asks for trims, and not only learner 0
  * @param trimSlack how many of the newest instances it leaves
@@ -138,7 +139,7 @@ public record ClusterOptions(
                 random.chance(0.9) && mix != Mix.FULL ? 1 << 20 : (int) random.logBetween(64, 1_000),
                 random.pick(8, 64, 1_024, 8_192),
                 random.chance(0.7) ? layout.learnerMajority() : random.between(1, layout.learners()),
-                mix == Mix.FULL || random.fork("trim min").chance(0.7) ? 1 : layout.learners(),
+                mix == Mix.FULL || random.fork("trim min").chance(0.7) ? lowTrimMin(random, mix) : layout.learners(),
                 mix == Mix.TRIMMING || mix == Mix.FULL || mix == Mix.STORES || skips ? random.between(5L, 50L)
                         : trimEvery,
                 mix == Mix.FULL || skips || random.fork("all trim").chance(0.7),
@@ -149,6 +150,10 @@ public record ClusterOptions(
                 random.logBetween(5L, mix == Mix.HISTORY ? 80L : skips ? 15L : 500L),
                 mix != Mix.HISTORY && random.fork("sealed").chance(0.2),
                 KeepingOptions.draw(random.fork("keeping"), mix));
+    }
+
+    private static int lowTrimMin(SeededRandom random, Mix mix) {
+        return mix != Mix.FULL && random.fork("default trim min").chance(0.5) ? AcceptorSettings.TRIM_MIN_BY_DISKS : 1;
     }
 
     private static long excludeNanos(SeededRandom random) {

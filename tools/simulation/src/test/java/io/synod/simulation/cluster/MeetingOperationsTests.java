@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.acceptor.AcceptorMutants;
+import io.synod.acceptor.setup.AcceptorSettings;
 import io.synod.acceptor.view.AcceptorView;
 import io.synod.learner.view.LearnerView;
 import io.synod.protocol.ClusterLayout;
@@ -163,6 +164,36 @@ class MeetingOperationsTests {
         assertThat(acceptor(run, 0).trimPoint()).isEqualTo(run.cluster.members().start() - 1)
                 .isLessThan(learner(run, 0).held());
         assertThat(acceptor(run, 0).trimExcluded()).isEmpty();
+    }
+
+    @Test
+    void s9ByDefaultAChangeGoesOnWithoutOneOfThreeLearnersAndWaitsForASecondCopy() {
+        DirectedRun run = working(1, 3, AcceptorSettings.TRIM_MIN_BY_DISKS, Roles.GENUINE);
+        run.cluster.crash(run.host("learner-2"), false, 60 * SECOND);
+        run.propose(change(List.of("acceptor-3"), NONE), 1);
+        run.run(6 * SECOND);
+        assertThat(run.cluster.members().waitsFor()).isNull();
+
+        run.cluster.crash(run.host("learner-1"), false, 15 * SECOND);
+        run.propose(change(NONE, List.of("acceptor-3")), 1);
+        run.run(8 * SECOND);
+        assertThat(run.cluster.members().waitsFor()).isNotNull();
+
+        run.run(15 * SECOND);
+        assertThat(run.cluster.members().waitsFor()).isNull();
+    }
+
+    @Test
+    void s9TheDefaultSmallerQuorumShrinksWithTheLearners() {
+        DirectedRun run = working(1, 3, AcceptorSettings.TRIM_MIN_BY_DISKS, Roles.GENUINE);
+        run.cluster.crash(run.host("learner-1"), false, 60 * SECOND);
+        run.cluster.crash(run.host("learner-2"), false, 60 * SECOND);
+
+        run.propose(change(NONE, List.of("learner-2")), 1);
+        run.run(8 * SECOND);
+
+        assertThat(run.cluster.members().waitsFor()).isNull();
+        assertThat(acceptor(run, 0).trimPoint()).isEqualTo(run.cluster.members().start() - 1);
     }
 
     private static DirectedRun changeWithALearnerDown(int trimMin, Roles roles) {
