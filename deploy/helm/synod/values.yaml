@@ -22,7 +22,7 @@ image:
   # The names of secrets for that registry.
   pullSecrets: []
 
-# Properties for every service (docs/reference/configuration.md), such as paxos.learner.retention.age: unlimited.
+# Properties for every service (docs/reference/configuration.md), such as paxos.learner.retention.age: 30d.
 properties: {}
 # More options for the JVM of every service.
 javaOptions: ""

@@ -90,7 +90,7 @@ groups:
         annotations:
           summary: "{{ $value | humanize1024 }}B are free on the disk of {{ $labels.instance }}, which soon takes nothing new"
 
-      # A log with streams grows without a limit. So that a short burst raises no alert, the log must have taken half of its room.
+      # By default a log grows without a limit. So that a short burst raises no alert, the log must have taken half of its room.
       - alert: SynodDiskFillsUp
         expr: >-
           paxos_learner_disk_free_bytes < paxos_learner_log_bytes

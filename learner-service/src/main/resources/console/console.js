@@ -138,13 +138,13 @@ function tables(cluster) {
       count(c.role.counts.decided), count(c.role.counts.refused), count(c.role.counts.unknown)],
   }), cluster.clientServices === 0
     && 'No client-service is configured here (paxos.learner.client-services), so nothing can be submitted from this page.');
-  const keeping = withRole(cluster, 'learner').map((l) => ({ ...l, role: withoutLifted(l.view?.log) })).filter((l) => l.role);
+  const keeping = withRole(cluster, 'learner').map((l) => ({ ...l, role: withoutUnlimited(l.view?.log) })).filter((l) => l.role);
   table('kept', ['', 'first instance', 'its time', 'keeps at most', 'disk used', 'disk free'], keeping, ({ node, role: log }) => ({
     cells: [node, count(log.firstInstance), clock(log.firstTime),
       [log.retentionBytes && size(log.retentionBytes), log.retentionInstances && `${count(log.retentionInstances)} instances`,
         log.retentionAgeMillis && age(log.retentionAgeMillis)].filter(Boolean).join(', ') || 'everything',
       log.usedBytes == null ? '' : size(log.usedBytes), log.freeBytes == null ? 'in memory' : size(log.freeBytes)],
-    remark: eventsGo(log),
+    remark: valuesGo(log),
   }));
   // Small holdings come and go with each request, and would make the page jump.
   const shares = cluster.members.flatMap((m) => (m.view?.sharing ?? []).flatMap((pool) => pool.holders
@@ -166,21 +166,21 @@ function tables(cluster) {
   }));
 }
 
-/** A default limit that streams have lifted comes as the largest number of 64 bits. */
-function withoutLifted(log) {
+/** A limit that nobody has chosen comes as the largest number of 64 bits. */
+function withoutUnlimited(log) {
   return log && Object.fromEntries(Object.entries(log).map(([name, value]) => [name, value >= 2 ** 63 ? null : value]));
 }
 
-/** Says when a learner drops the oldest events, if the log has streams and a limit. */
-function eventsGo(log) {
-  if (!log.hasStreams || log.usedBytes == null) return null;
+/** Says when a learner drops the oldest values, if it has a disk and a limit. */
+function valuesGo(log) {
+  if (log.usedBytes == null) return null;
   const expiry = new Date(Date.parse(log.firstTime) + log.retentionAgeMillis);
   const when = [
     log.retentionAgeMillis && `at the age of ${age(log.retentionAgeMillis)}${
       Number.isNaN(expiry.getTime()) ? '' : ` (from ${expiry.toISOString().slice(0, 19)}Z on)`}`,
     log.retentionBytes && `beyond ${size(log.retentionBytes)} (${size(log.retainedBytes)} used)`,
     log.retentionInstances && `beyond ${count(log.retentionInstances)} instances`].filter(Boolean);
-  return when.length ? ['warn', `The oldest events of all streams go ${when.join(', or ')}.`] : null;
+  return when.length ? ['warn', `The oldest values go ${when.join(', or ')}.`] : null;
 }
 
 const CONSUMER_LEVELS = { STUCK: 'bad', HUNG: 'bad', ABANDONED: 'warn' };

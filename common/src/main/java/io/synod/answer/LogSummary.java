@@ -21,8 +21,6 @@ public record LogSummary(
                 + " level 5", optional = true) @Nullable String clusterRetention,
         @JsonDoc(value = "The limits of this learner's configuration that do not apply; null for none",
                 optional = true) @Nullable String overruledRetention,
-        @JsonDoc(value = "Whether this learner knows that the log is used for streams",
-                optional = true) @Nullable Boolean hasStreams,
         int consumerCount,
         @JsonDoc(value = "First those that need attention, then those that retention is nearest to, then those that"
                 + " are furthest behind",
@@ -31,7 +29,6 @@ public record LogSummary(
     /** Returns this summary with another account of its consumers. */
     public LogSummary with(List<ConsumerStatus> shown) {
         return new LogSummary(firstInstance, firstTime, usedBytes, freeBytes, retentionBytes, retentionInstances,
-                retentionAgeMillis, retainedBytes, clusterRetention, overruledRetention, hasStreams, consumerCount,
-                shown);
+                retentionAgeMillis, retainedBytes, clusterRetention, overruledRetention, consumerCount, shown);
     }
 }

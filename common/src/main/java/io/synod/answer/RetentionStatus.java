@@ -12,7 +12,6 @@ public record RetentionStatus(
         @JsonDoc("Those of the chosen limits that an operator has set by a call; empty for none") String ordered,
         @JsonDoc("The limits of this learner, which may hold less") String learnerLimits,
         @JsonDoc("Whether the limits are decided in the log, which needs protocol level 5") boolean inLog,
-        @JsonDoc("Whether the limits that nobody has chosen are lifted once the log has streams") boolean sparesStreams,
         @JsonDoc("The first instance that this learner has") long firstInstance,
         @JsonDoc(value = "The bytes at this learner that count toward the limit of bytes; from version 0.7.0 on",
                 optional = true) @Nullable Long retainedBytes,

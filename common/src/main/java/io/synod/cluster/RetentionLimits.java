@@ -30,12 +30,16 @@ public record RetentionLimits(@Nullable Long ageMillis, @Nullable Long bytes, @N
 
     /** Gives no limit. */
     public static final RetentionLimits NONE = new RetentionLimits(null, null, null);
+    /** Keeps the whole log. */
+    public static final RetentionLimits UNLIMITED = new RetentionLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+    /** See {@link ChosenLimits#FORMER_DEFAULTS}. */
+    public static final RetentionLimits FORMER_DEFAULTS = of(ChosenLimits.FORMER_DEFAULTS);
     /** The path of a learner's {@linkplain #toNote note} below its data directory, and below its part of a backup. */
     public static final String NOTE = "store/retention";
 
     /** The names of the properties begin with this. */
     public static final String PREFIX = "paxos.learner.retention.";
-    private static final String UNLIMITED = "unlimited";
+    private static final String UNLIMITED_WORD = "unlimited";
     /** A note has what a learner ran with. A simulated learner runs with fewer bytes than the property allows. */
     private static final ValueType<Long> NOTED_BYTES =
             new ValueType.Limit<>(new ValueType.Size(1, Long.MAX_VALUE), Long.MAX_VALUE);
@@ -44,14 +48,6 @@ public record RetentionLimits(@Nullable Long ageMillis, @Nullable Long bytes, @N
     /** How many of each unit make the next one. */
     private static final List<Integer> TIME_STEPS = List.of(1_000, 60, 60, 24);
     private static final List<Integer> SIZE_STEPS = List.of(1_024, 1_024, 1_024, 1_024);
-
-    /** The defaults of the properties. */
-    public static final RetentionLimits DEFAULTS = defaults(PropertyValues.of(Map.of()));
-
-    private static RetentionLimits defaults(PropertyValues unset) {
-        return new RetentionLimits(unset.get(RETENTION_AGE).toMillis(), unset.get(RETENTION_BYTES),
-                unset.get(RETENTION_INSTANCES));
-    }
 
     /**
      * Returns the limits that the user has set.
@@ -92,8 +88,8 @@ public record RetentionLimits(@Nullable Long ageMillis, @Nullable Long bytes, @N
      * @throws ConfigurationException if the text or a value in it is wrong
      */
     public static RetentionLimits parse(String source, String text) {
-        if (text.strip().equalsIgnoreCase(UNLIMITED)) {
-            return new RetentionLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+        if (text.strip().equalsIgnoreCase(UNLIMITED_WORD)) {
+            return UNLIMITED;
         }
         return of(PropertyValues.of(propertiesIn(source, text)));
     }
@@ -202,9 +198,9 @@ public record RetentionLimits(@Nullable Long ageMillis, @Nullable Long bytes, @N
                 Objects.requireNonNullElse(instances, ChosenLimits.OPEN));
     }
 
-    /** Returns the retention that has these limits, and the defaults where these give none. */
+    /** Returns the retention that has these limits, and is unlimited where these give none. */
     public Retention toRetention() {
-        RetentionLimits all = or(DEFAULTS);
+        RetentionLimits all = or(UNLIMITED);
         return new Retention(Objects.requireNonNull(all.instances), Objects.requireNonNull(all.bytes),
                 Objects.requireNonNull(all.ageMillis));
     }
@@ -232,7 +228,7 @@ public record RetentionLimits(@Nullable Long ageMillis, @Nullable Long bytes, @N
     /** Writes a limit in the largest unit that keeps it exact. */
     private static String text(long limit, List<String> units, List<Integer> steps) {
         if (limit == Long.MAX_VALUE) {
-            return UNLIMITED;
+            return UNLIMITED_WORD;
         }
         long count = limit;
         int unit = 0;

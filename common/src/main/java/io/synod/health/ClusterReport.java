@@ -175,8 +175,8 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
     }
 
     /**
-     * Says when events are dropped, and which configured limits do not apply. Each is a sentence with its full stop.
-     * Events last as long as any learner has them, so the learner that keeps most counts.
+     * Says when values are dropped, and which configured limits do not apply. Each is a sentence with its full stop.
+     * Values last as long as any learner has them, so the learner that keeps most counts.
      */
     public List<String> retentionNotes() {
         List<String> notes = new ArrayList<>();
@@ -184,8 +184,8 @@ public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
                 .max(Comparator.comparingLong((ServiceReport learner) -> limitsOf(learner).bytes())
                         .thenComparingLong(learner -> limitsOf(learner).ageMillis())
                         .thenComparingLong(learner -> limitsOf(learner).instances())
-                        .thenComparing(learner -> !learner.eventsGo().isEmpty()))
-                .map(ServiceReport::eventsGo).filter(text -> !text.isEmpty())
+                        .thenComparing(learner -> !learner.valuesGo().isEmpty()))
+                .map(ServiceReport::valuesGo).filter(text -> !text.isEmpty())
                 .ifPresent(text -> notes.add(text + "; 'synod retention' says how to keep them."));
         for (ServiceReport learner : with(RoleType.LEARNER)) {
             if (!learner.overruledRetention().isEmpty()) {

@@ -415,11 +415,11 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
 
     /**
      * Says when retention drops the learner's oldest values, in a sentence without a full stop. It is empty unless the
-     * log has streams and a limit.
+     * learner has a disk and a limit.
      */
-    String eventsGo() {
+    String valuesGo() {
         RetentionLimits limits = retention();
-        if (limits == null || !view.flag("/log/hasStreams")) {
+        if (limits == null) {
             return "";
         }
         ChosenLimits max = limits.toChosen();
@@ -434,7 +434,7 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
             when.add("beyond " + max.instances() + " instances"
                     + share(delivered() + 1 - view.number("/log/firstInstance", 1), max.instances()));
         }
-        return when.isEmpty() ? "" : "The oldest events of all streams go " + String.join(", or ", when);
+        return when.isEmpty() ? "" : "The oldest values go " + String.join(", or ", when);
     }
 
     private String firstExpiry(long ageMillis) {

@@ -13,6 +13,12 @@ public record ChosenLimits(long ageMillis, long bytes, long instances) {
 
     public static final ChosenLimits NONE = new ChosenLimits(OPEN, OPEN, OPEN);
 
+    /**
+     * What versions up to 0.7.0 apply where nobody has chosen a limit: 7 days, 2 GB and 10 million instances. They are
+     * no defaults of this version, which only recognizes them in what those versions store and say (rule K2).
+     */
+    public static final ChosenLimits FORMER_DEFAULTS = new ChosenLimits(7 * 24 * 3_600_000L, 2L << 30, 10_000_000);
+
     /** Names one of the three limits. */
     public enum Kind {
         AGE, BYTES, INSTANCES

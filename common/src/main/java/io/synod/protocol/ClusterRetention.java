@@ -16,7 +16,7 @@ public record ClusterRetention(ChosenLimits configured, ChosenLimits ordered) {
     /** How many bytes a policy has in an entry, a message or a snapshot. */
     public static final int BYTES = 6 * Long.BYTES;
 
-    /** Returns the limits that apply. A default applies where a limit is open. */
+    /** Returns the limits that apply. A limit that is open drops nothing. */
     public ChosenLimits limits() {
         return ordered.or(configured);
     }

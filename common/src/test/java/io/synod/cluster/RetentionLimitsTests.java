@@ -52,7 +52,7 @@ class RetentionLimitsTests {
 
     @Test
     void everyFlippedBitAndEveryLostEndOfANoteIsNoticed() {
-        byte[] whole = note(RetentionLimits.DEFAULTS).getBytes(StandardCharsets.UTF_8);
+        byte[] whole = note(RetentionLimits.FORMER_DEFAULTS).getBytes(StandardCharsets.UTF_8);
         for (int bit = 0; bit < whole.length * Byte.SIZE; bit++) {
             byte[] flipped = whole.clone();
             flipped[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));

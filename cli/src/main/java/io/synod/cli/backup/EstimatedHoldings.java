@@ -65,7 +65,7 @@ final class EstimatedHoldings {
             return view.highestLevel() < Levels.BOUND ? Untold.EARLIER_VERSION : Untold.UNHEARD;
         }
         Retention limits = new RetentionLimits(log.retentionAgeMillis(), log.retentionBytes(), log.retentionInstances())
-                .or(RetentionLimits.of(Retention.ALL.toLimits())).toRetention();
+                .toRetention();
         return log.usedBytes() == null ? Untold.IN_MEMORY
                 : new Stored(holding(view, log.firstInstance(), firstOnDisk, limits, limits), false);
     }

@@ -119,22 +119,14 @@ public final class RetentionCommand extends Subcommand {
             return;
         }
         out.println("The cluster keeps " + status.limits() + ".");
-        RetentionLimits all = RetentionLimits.parse("limits", status.limits());
-        RetentionLimits defaults =
-                status.chosen().isEmpty() ? all : all.without(RetentionLimits.parse("chosen", status.chosen()));
-        if (!defaults.equals(RetentionLimits.NONE)) {
-            boolean areLifted = !defaults.above(RetentionLimits.DEFAULTS).equals(RetentionLimits.NONE);
-            out.println("Nobody has chosen " + defaults + (areLifted ? ": the log has streams, so no default applies."
-                    : status.sparesStreams() ? ": these defaults stop applying once the log has streams."
-                            : ": these defaults drop the values of streams too. 'synod retention set unlimited' keeps"
-                                    + " everything."));
+        if (status.chosen().isEmpty()) {
+            out.println("Nobody has chosen a limit. 'synod retention set' chooses one.");
         }
     }
 
     private static ObjectNode json(RetentionStatus status, List<Told> learners) {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("logId", status.logId())
-                .put("limits", status.limits()).put("chosen", status.chosen()).put("inLog", status.inLog())
-                .put("sparesStreams", status.sparesStreams());
+                .put("limits", status.limits()).put("chosen", status.chosen()).put("inLog", status.inLog());
         for (Told told : learners) {
             ObjectNode one = json.withArrayProperty("learners").addObject().put("name", told.name());
             RetentionStatus own = told.status();

@@ -156,7 +156,9 @@ public final class RestoreCommand extends Subcommand {
             progress.line("The backup does not record its retention. 'synod retention' shows the limits that the"
                     + " learners begin with.");
         }
-        return recorded == null ? RetentionLimits.NONE : recorded.without(set).differingFrom(RetentionLimits.DEFAULTS);
+        // A backup may record a former default that nobody has chosen. If somebody has, then the log's policy says so.
+        return recorded == null ? RetentionLimits.NONE
+                : recorded.without(set).differingFrom(RetentionLimits.FORMER_DEFAULTS);
     }
 
     private void restoreRemotely(BackupDirectory directory, Progress progress) throws IOException {

@@ -10,8 +10,7 @@ public final class RetentionOption {
 
     @Option(names = "--retention", paramLabel = "LIMITS",
             description = "how much of the log learners keep: unlimited, or limits such as age=30d,bytes=20GB,"
-                    + "instances=unlimited. Default: 7d, 2GB and 10000000 instances, and no limit once a new "
-                    + "log has streams. 'synod retention' shows and changes the limits later")
+                    + "instances=unlimited. Default: unlimited. 'synod retention' shows and changes the limits later")
     private @Nullable String text;
 
     public boolean isGiven() {

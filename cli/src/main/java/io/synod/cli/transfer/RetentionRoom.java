@@ -11,8 +11,7 @@ final class RetentionRoom {
 
     private final RetentionStatus status;
     private final long heldBytes;
-    private RetentionLimits limits;
-    private boolean mayBeLifted;
+    private final RetentionLimits limits;
     private long bytes;
 
     /** @param heldBytes what the log held before the import */
@@ -20,7 +19,6 @@ final class RetentionRoom {
         this.status = status;
         this.heldBytes = heldBytes;
         this.limits = parse(status.limits());
-        this.mayBeLifted = status.inLog() && status.sparesStreams();
     }
 
     private static RetentionLimits parse(String text) {
@@ -38,11 +36,6 @@ final class RetentionRoom {
 
     void add(ImportInput.Step step) {
         bytes += step.bytes();
-        if (mayBeLifted
-                && ImportComparison.valuesOf(step).stream().anyMatch(value -> !value.labels().streams().isEmpty())) {
-            limits = parse(status.chosen());
-            mayBeLifted = false;
-        }
     }
 
     /** Says why the steps so far do not fit; null if they do. */
@@ -60,6 +53,6 @@ final class RetentionRoom {
 
     /** Returns the limits by which the imported values will be dropped; empty if they stay. */
     String finiteLimits() {
-        return limits.differingFrom(new RetentionLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE)).toString();
+        return limits.differingFrom(RetentionLimits.UNLIMITED).toString();
     }
 }

@@ -114,17 +114,15 @@ class ImportComparisonTests {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            bytes=20MB, true,  1, 0,  19, true
-            bytes=20MB, true,  1, 2,  19, false
-            bytes=20MB, true,  9, 20, 19, true
-            bytes=20MB, true,  9, 20, 21, false
-            '',         true,  1, 0,  21, true
-            '',         false, 1, 0,  21, false
+            bytes=20MB,      1, 0,  19, true
+            bytes=20MB,      1, 2,  19, false
+            bytes=20MB,      9, 20, 19, true
+            bytes=20MB,      9, 20, 21, false
+            bytes=unlimited, 1, 0,  21, true
             """)
-    void retentionMustHaveRoom(String chosen, boolean spares, long first, long heldMb, int addedMb, boolean fits)
-            throws IOException {
+    void retentionMustHaveRoom(String limits, long first, long heldMb, int addedMb, boolean fits) throws IOException {
         RetentionRoom room = new RetentionRoom(
-                new RetentionStatus("", "bytes=20MB", chosen, "", "", true, spares, first, null, null), heldMb << 20);
+                new RetentionStatus("", limits, limits, "", "", true, first, null, null), heldMb << 20);
         ImportInput.Step step = Objects.requireNonNull(inputOf(rows(1, 1)).next());
         room.add(new ImportInput.Step(1, step.values(), addedMb << 20, step.before(), step.after()));
         assertThat(room.refusal() == null).isEqualTo(fits);

@@ -104,8 +104,9 @@ public final class PaxosProperties {
             "paxos.quorum.trim-min", CLUSTER, Whole.ANY, null,
             "A smaller [trim quorum](../operate/disk-space.md#trimming) that applies when"
                     + " an acceptor is nearly full, and after a"
-                    + " change of members. It must not exceed `paxos.quorum.trim`. The default is 1, or the value of"
-                    + " `paxos.quorum.trim` if you have set that property.");
+                    + " change of members. It must not exceed `paxos.quorum.trim`. The default is the value of"
+                    + " `paxos.quorum.trim` if you have set that property. Otherwise it is 2 while three or more"
+                    + " learners have disks, and else 1.");
 
     public static final Property<String> BIND_ADDRESS = declare(
             "paxos.transport.bind-address", NETWORK_AND_SECURITY, new Text(), "127.0.0.1",
@@ -222,16 +223,17 @@ public final class PaxosProperties {
             "When less disk space than this is free, the learner stops delivering. It resumes once the free space is an"
                     + " eighth above this limit.");
     public static final Property<Long> RETENTION_BYTES = declare(
-            "paxos.learner.retention.bytes", STORAGE, new Limit<>(new Size(1 << 20, 1L << 50), Long.MAX_VALUE), "2GB",
+            "paxos.learner.retention.bytes", STORAGE, new Limit<>(new Size(1 << 20, 1L << 50), Long.MAX_VALUE),
+            "unlimited",
             "How many bytes of the log learners keep, snapshots included. They always keep the newest snapshot and"
                     + " the log after that snapshot." + KEPT);
     public static final Property<Long> RETENTION_INSTANCES = declare(
-            "paxos.learner.retention.instances", STORAGE, new Limit<>(new Count(1), Long.MAX_VALUE), "10000000",
+            "paxos.learner.retention.instances", STORAGE, new Limit<>(new Count(1), Long.MAX_VALUE), "unlimited",
             "How many instances of the log learners keep. The log is cut only at snapshots, which are taken about"
                     + " every 8,192 instances or 32 MB." + KEPT);
     public static final Property<Duration> RETENTION_AGE = declare(
             "paxos.learner.retention.age", STORAGE, new Limit<>(new Time(false), Duration.ofMillis(Long.MAX_VALUE)),
-            "7d",
+            "unlimited",
             "How long learners keep an instance of the log. They check the age at each snapshot." + KEPT);
     public static final Property<Long> LOCAL_BYTES_MAX = declare(
             "paxos.learner.local-bytes-max", STORAGE, new Limit<>(new Size(1 << 20, 1L << 50), Long.MAX_VALUE),

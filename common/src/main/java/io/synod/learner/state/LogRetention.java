@@ -1,88 +1,56 @@
 package io.synod.learner.state;
 
-import io.synod.learner.output.ValueRun;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterRetention;
 import io.synod.protocol.entry.LogEntry;
-import io.synod.protocol.stream.LabeledValue;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /**
  * What the log up to a position says about retention. Immutable.
  *
  * @param isInLog whether the log has reached protocol level 5. Below that level each learner has only its own limits
  * @param revision the instance of the last change of the policy; 0 if there was none
- * @param streams what the defaults mean for this log
+ * @param isFormedBelow5 whether the log was formed below protocol level 5. In such a log, versions up to 0.7.0 record
+ *     their default limits as if somebody had chosen them (rule K2)
  */
-public record LogRetention(boolean isInLog, long revision, ClusterRetention policy, Streams streams) {
+public record LogRetention(boolean isInLog, long revision, ClusterRetention policy, boolean isFormedBelow5) {
 
     /** The retention of a log below protocol level 5. */
-    public static final LogRetention NONE = new LogRetention(false, 0, ClusterRetention.NONE, Streams.NOT_SPARED);
+    public static final LogRetention NONE = new LogRetention(false, 0, ClusterRetention.NONE, true);
 
     /** The retention of a log that has just been raised to protocol level 5. */
-    static final LogRetention UPGRADED = new LogRetention(true, 0, ClusterRetention.NONE, Streams.NOT_SPARED);
+    static final LogRetention UPGRADED = new LogRetention(true, 0, ClusterRetention.NONE, true);
 
     static final int BYTES = Long.BYTES + ClusterRetention.BYTES + 1;
 
-    /** A snapshot has the index in this list. */
-    private static final List<Streams> CODES = List.of(Streams.NOT_SPARED, Streams.NONE_YET, Streams.SPARED);
+    private static final int FORMED_BELOW_5 = 0;
 
-    /** Whether streams lift the default limits (rule K2). */
-    public enum Streams {
-        /** The log was formed below level 5, so its defaults always apply. */
-        NOT_SPARED,
-        /** The defaults apply until the log delivers a value of a stream. */
-        NONE_YET,
-        /** The defaults no longer apply. */
-        SPARED
-    }
+    /** Versions up to 0.7.0 also write 1, which would make them apply their default limits. */
+    private static final int FORMED_LATER = 2;
 
     /** Returns the retention after the next instance, which is read at level 5 or higher. */
-    LogRetention after(long instance, Bytes batch, List<ValueRun> runs) {
+    LogRetention after(long instance, Bytes batch) {
         if (!isInLog) {
-            return new LogRetention(true, 0, policy, instance == 1 ? Streams.NONE_YET : Streams.NOT_SPARED)
-                    .after(instance, batch, runs);
-        }
-        if (streams == Streams.NONE_YET && haveStreams(runs)) {
-            return new LogRetention(true, revision, policy, Streams.SPARED);
+            return new LogRetention(true, 0, policy, instance != 1).after(instance, batch);
         }
         LogEntry.RetentionChange change = LogEntry.RetentionChange.in(batch);
         return change == null || change.follows() != revision ? this
-                : new LogRetention(true, instance, change.policy(), streams);
-    }
-
-    /** Returns whether any of the values belongs to a stream. A value that is erased keeps its streams. */
-    private static boolean haveStreams(List<ValueRun> runs) {
-        for (int i = 0; i < runs.size(); i++) {
-            Bytes body = runs.get(i).body();
-            for (int at = 0; at < body.length();) {
-                int length = body.intAt(at);
-                at += Integer.BYTES;
-                LabeledValue labeled = length >= Long.BYTES && LabeledValue.isMarkedAt(body, at)
-                        ? LabeledValue.of(body.slice(at, length)) : null;
-                if (labeled != null && !labeled.streams().isEmpty()) {
-                    return true;
-                }
-                at += length;
-            }
-        }
-        return false;
+                : new LogRetention(true, instance, change.policy(), isFormedBelow5);
     }
 
     void writeTo(ByteBuffer out) {
         policy.writeTo(out.putLong(revision));
-        out.put((byte) CODES.indexOf(streams));
+        out.put((byte) (isFormedBelow5 ? FORMED_BELOW_5 : FORMED_LATER));
     }
 
     /** @throws IllegalArgumentException if the bytes are damaged */
     static LogRetention read(ByteBuffer in) {
         long revision = in.getLong();
         ClusterRetention policy = ClusterRetention.read(in);
-        int streams = in.get();
-        if (revision < 0 || policy == null || streams < 0 || streams >= CODES.size()) {
+        int formed = in.get();
+        if (revision < 0 || policy == null || formed < FORMED_BELOW_5 || formed > FORMED_LATER) {
             throw new IllegalArgumentException("a snapshot whose policy of retention is out of range");
         }
-        return new LogRetention(true, revision, policy, CODES.get(streams));
+        return new LogRetention(true, revision, policy, formed == FORMED_BELOW_5);
     }
 }

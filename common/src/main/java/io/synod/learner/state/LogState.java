@@ -154,7 +154,7 @@ public final class LogState {
             }
         }
         if (level.present() >= Levels.RETENTION) {
-            retention = retention.after(instance, batch, runs);
+            retention = retention.after(instance, batch);
         }
         StreamTable streams = sessions.streams();
         hash.add(instance, streams == null ? checksum : checksum ^ streams.hash(), runs);

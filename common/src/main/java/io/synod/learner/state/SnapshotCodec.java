@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  *   format number (4)
  *   from format 4 on: level (1), next level (1), first instance of the next level (8)
  *   only in format 7:
- *     instance of the last change of retention (8), the policy (48), streams lift the defaults (1: 0 never, 1 not
- *     yet, 2 now)
+ *     instance of the last change of retention (8), the policy (48), the log was formed (1: 0 below level 5,
+ *     1 or 2 at a higher level)
  *   from format 6 on:
  *     last instance with an erasure (8)
  *     has streams (1; the value is 0 or 1), objects are unknown through instance (8), that past is confirmed (1)

@@ -10,6 +10,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.EntryWriter;
 import io.synod.protocol.entry.LogEntry;
+import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
 class LogRetentionTests {
@@ -34,7 +35,19 @@ class LogRetentionTests {
         state.apply(3, new LogEntry.RetentionChange(0, ClusterRetention.NONE).toBatch());
 
         assertThat(LogState.of(state.snapshot(LOG)).retention())
-                .isEqualTo(new LogRetention(true, 2, POLICY, LogRetention.Streams.NONE_YET));
+                .isEqualTo(new LogRetention(true, 2, POLICY, false));
+    }
+
+    /** Version 0.7.0 writes 1 until a log has streams, and applies its default limits unless it reads 2. */
+    @Test
+    void k2NoSnapshotMakesAnEarlierVersionApplyItsDefaultsToANewLog() {
+        ByteBuffer stored = ByteBuffer.allocate(LogRetention.BYTES).put(LogRetention.BYTES - 1, (byte) 1);
+        LogRetention read = LogRetention.read(stored);
+        assertThat(read).isEqualTo(formedAt(Levels.RETENTION).retention());
+
+        read.writeTo(stored.clear());
+
+        assertThat(stored.get(LogRetention.BYTES - 1)).isEqualTo((byte) 2);
     }
 
     @Test

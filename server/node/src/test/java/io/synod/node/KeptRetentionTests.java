@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class KeptRetentionTests {
 
-    private static final String DEFAULTS = "age=7d,bytes=2GB,instances=10000000";
+    private static final String UNLIMITED = RetentionLimits.UNLIMITED.toString();
     private static final String FIRST = "learner-0";
     private static final String SECOND = "learner-1";
 
@@ -60,7 +60,7 @@ class KeptRetentionTests {
     }
 
     private void awaitSettled(String name) {
-        until(() -> RetentionLimits.ofNote(Files.readString(note(name))).isComplete());
+        until(() -> Files.readString(note(name).resolveSibling("configured")).contains("crc32c"));
     }
 
     private static RetentionCalls calls(InProcessCluster cluster, String name) {
@@ -73,8 +73,19 @@ class KeptRetentionTests {
     }
 
     @Test
+    void k2ALogOfPlainValuesHasNoLimit() throws Exception {
+        try (InProcessCluster cluster = cluster()) {
+            cluster.submit(1);
+            assertThat(cluster.read(FIRST)).hasSize(1);
+
+            assertThat(reported(cluster, FIRST)).isEqualTo(UNLIMITED);
+            assertThat(calls(cluster, FIRST).status(RetentionLimits.NONE).limits()).isEqualTo(UNLIMITED);
+        }
+    }
+
+    @Test
     void aDamagedNoteStopsNeitherAStartNorABackupAndLowersNoLimit() throws Exception {
-        String limits = "age=30d,bytes=2GB,instances=10000000";
+        String limits = "age=30d,bytes=unlimited,instances=unlimited";
         try (InProcessCluster cluster = cluster("learner.retention.age=30d")) {
             cluster.submit(1);
             // The learner reports its configured limits even before its own copy of the log has them.
@@ -96,11 +107,14 @@ class KeptRetentionTests {
 
     @Test
     void k3AConfigurationRaisesTheLimitsOfAllLearnersAndLowersNone() throws Exception {
-        try (InProcessCluster cluster = cluster()) {
+        try (InProcessCluster cluster = cluster("learner.retention.age=7d", "learner.retention.bytes=2GB")) {
             cluster.submit(1);
-            assertThat(cluster.read(FIRST)).hasSize(1);
+            awaitSettled(FIRST);
+            awaitSettled(SECOND);
+            // A learner whose configuration names the limit that it runs with would keep that limit.
+            restart(cluster, SECOND, "learner.retention.age=1d");
             restart(cluster, FIRST, "learner.retention.age=unlimited", "learner.retention.bytes=20MB");
-            String raised = "age=unlimited,bytes=2GB,instances=10000000";
+            String raised = "age=unlimited,bytes=2GB,instances=unlimited";
             awaitLimits(cluster, SECOND, raised);
 
             restart(cluster, FIRST, "learner.retention.age=7d");
@@ -131,7 +145,7 @@ class KeptRetentionTests {
             until(() -> cluster.node(FIRST).learner().store().first() == going + 1
                     && cluster.node(SECOND).learner().store().first() > 1);
             restart(cluster, SECOND);
-            awaitLimits(cluster, SECOND, "age=7d,bytes=2GB,instances=100");
+            awaitLimits(cluster, SECOND, "age=unlimited,bytes=unlimited,instances=100");
         }
     }
 
@@ -149,8 +163,8 @@ class KeptRetentionTests {
             cluster.submit(1);
             restart(cluster, FIRST, "learner.local-bytes-max=20MB");
 
-            assertThat(reported(cluster, FIRST)).isEqualTo("age=7d,bytes=20MB,instances=10000000");
-            assertThat(calls(cluster, FIRST).status(RetentionLimits.NONE).limits()).isEqualTo(DEFAULTS);
+            assertThat(reported(cluster, FIRST)).isEqualTo("age=unlimited,bytes=20MB,instances=unlimited");
+            assertThat(calls(cluster, FIRST).status(RetentionLimits.NONE).limits()).isEqualTo(UNLIMITED);
         }
     }
 
@@ -158,20 +172,19 @@ class KeptRetentionTests {
     void belowLevel5AWipedLearnerTakesTheHigherLimitsOfAPeerThatAnswersLateAndKeepsThem() throws Exception {
         try (InProcessCluster cluster = cluster("cluster.forming-level=4")) {
             cluster.submit(1);
-            restart(cluster, FIRST, "learner.retention.age=unlimited", "learner.retention.bytes=unlimited");
             assertThat(cluster.read(FIRST)).hasSize(1);
-            assertThatThrownBy(() -> calls(cluster, FIRST).set(RetentionLimits.DEFAULTS, true))
+            assertThatThrownBy(() -> calls(cluster, FIRST).set(RetentionLimits.FORMER_DEFAULTS, true))
                     .hasMessageContaining("synod upgrade");
             cluster.stop(FIRST);
             cluster.stop(SECOND);
             cluster.wipe(SECOND);
 
-            cluster.start(SECOND, "learner.retention.bytes=20MB");
+            cluster.start(SECOND, "learner.retention.bytes=20MB", "learner.retention.age=1d");
             assertThat(cluster.read(SECOND)).hasSize(1);
             restart(cluster, SECOND, "learner.retention.bytes=20MB");
             cluster.start(FIRST);
 
-            String inherited = "age=unlimited,bytes=20MB,instances=10000000";
+            String inherited = "age=unlimited,bytes=20MB,instances=unlimited";
             until(() -> reported(cluster, SECOND).equals(inherited));
             awaitSettled(SECOND);
             cluster.stop(FIRST);
@@ -181,44 +194,53 @@ class KeptRetentionTests {
     }
 
     @Test
-    void aStoreOfAReleaseWithFewPlainValuesHasTheDefaults() throws Exception {
+    void k2AStoreWithoutANoteOrWithTheDefaultsOfAnEarlierVersionKeepsEverything() throws Exception {
         try (InProcessCluster cluster = cluster("cluster.forming-level=3")) {
             cluster.submit(1);
+            assertThat(cluster.read(FIRST)).hasSize(1);
             assertThat(cluster.read(SECOND)).hasSize(1);
+            cluster.stop(FIRST);
             cluster.stop(SECOND);
+            Files.write(note(FIRST), RetentionLimits.FORMER_DEFAULTS.toNote());
             Files.delete(note(SECOND));
 
+            cluster.start(FIRST);
             cluster.start(SECOND);
 
+            assertThat(reported(cluster, FIRST)).isEqualTo(UNLIMITED);
+            assertThat(reported(cluster, SECOND)).isEqualTo(UNLIMITED);
             until(() -> Files.exists(note(SECOND)));
-            assertThat(note(SECOND)).content().startsWith(DEFAULTS);
         }
     }
 
     @Test
-    void aDamagedNoteIsNeverTakenForTheDefaults() throws Exception {
-        try (InProcessCluster cluster = cluster()) {
+    void aDamagedNoteLowersNoLimit() throws Exception {
+        try (InProcessCluster cluster = cluster("learner.retention.age=7d")) {
             cluster.submit(1);
+            awaitSettled(FIRST);
+            awaitSettled(SECOND);
+            restart(cluster, SECOND, "learner.retention.age=1d");
             restart(cluster, FIRST, "learner.retention.age=900d");
-            awaitLimits(cluster, SECOND, "age=900d,bytes=2GB,instances=10000000");
+            awaitLimits(cluster, SECOND, "age=900d,bytes=unlimited,instances=unlimited");
             cluster.stop(FIRST);
             Files.writeString(note(FIRST), Files.readString(note(FIRST)).replace("900d", "100d"));
 
             cluster.start(FIRST, "learner.retention.age=1d");
-            awaitLimits(cluster, FIRST, "age=900d,bytes=2GB,instances=10000000");
+            awaitLimits(cluster, FIRST, "age=900d,bytes=unlimited,instances=unlimited");
             cluster.stop(FIRST);
             Files.writeString(note(FIRST), "age=100d");
 
             cluster.start(FIRST, "learner.retention.age=1d", "learner.retention.bytes=1GB",
                     "learner.retention.instances=5");
             restart(cluster, FIRST);
-            awaitLimits(cluster, FIRST, "age=900d,bytes=2GB,instances=10000000");
+            awaitLimits(cluster, FIRST, "age=900d,bytes=unlimited,instances=unlimited");
         }
     }
 
     @Test
     void aRestoreRaisesALimitToTheBackupsAndLowersNone() throws Exception {
-        try (InProcessCluster cluster = cluster("cluster.forming-level=4")) {
+        try (InProcessCluster cluster =
+                cluster("cluster.forming-level=4", "learner.retention.age=1d", "learner.retention.bytes=1GB")) {
             cluster.submit(1);
             awaitSettled(FIRST);
             awaitSettled(SECOND);
@@ -229,14 +251,15 @@ class KeptRetentionTests {
             assertThat(cluster.read(FIRST)).hasSize(1);
 
             assertThat(stagedNote(cluster, cluster.node(FIRST).learner().backups().take("copy", false))).content()
-                    .startsWith("age=unlimited,bytes=5GB,instances=10000000\n");
+                    .startsWith("age=unlimited,bytes=5GB\n");
         }
     }
 
     @Test
-    void aRestoreKeepsALimitThatWasRaisedAboveTheDefaultAfterTheBackup() throws Exception {
-        try (InProcessCluster cluster = cluster()) {
+    void aRestoreKeepsALimitThatWasRaisedAfterTheBackup() throws Exception {
+        try (InProcessCluster cluster = cluster("learner.retention.age=7d")) {
             cluster.submit(1);
+            awaitSettled(SECOND);
             assertThat(cluster.read(FIRST)).hasSize(1);
             BackupManifest backup = cluster.node(FIRST).learner().backups().take("copy", false);
             restart(cluster, SECOND, "learner.retention.age=90d");

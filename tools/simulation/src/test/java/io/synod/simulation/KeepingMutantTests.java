@@ -39,7 +39,7 @@ class KeepingMutantTests {
     void aLearnerThatLowersALimitByItselfIsCaught() {
         var _ = Mutants.requireCaught("lowers its retention at a restart", RetentionMutants.lowersAtARestart(),
                 Mutants.runs(Mix.STREAMS, SEEDS_MAX).filter(RetentionCheck::actsIn), "K3: ");
-        var _ = Mutants.requireCaught("drops streams by the defaults", RetentionMutants.dropsStreamsByDefault(),
+        var _ = Mutants.requireCaught("drops by a default limit", RetentionMutants.dropsByDefault(),
                 Mutants.runs(Mix.STREAMS, SEEDS_MAX).filter(RetentionCheck::actsIn), "K2: ");
     }
 }

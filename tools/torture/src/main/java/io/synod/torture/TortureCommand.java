@@ -48,11 +48,10 @@ public final class TortureCommand implements Callable<Integer> {
 
     /**
      * Trims come so often that a learner which lost its log always needs instances that the acceptors have trimmed.
-     * Learners retain everything, so that only a lost store explains a position that is gone.
+     * Learners retain everything, so only a lost store explains a position that is gone.
      */
     private static final List<String> PROPERTIES = List.of("paxos.acceptor.free-bytes-min=16MB",
-            "paxos.learner.can-trim=true", "paxos.learner.trim-every=1000",
-            "paxos.learner.retention.bytes=unlimited", "paxos.learner.retention.instances=unlimited");
+            "paxos.learner.can-trim=true", "paxos.learner.trim-every=1000");
     private static final long VOLUME_BYTES = 256L << 20;
     private static final long READY_SECONDS_MAX = 600;
     private static final double MINUTES_MIN = 0.25;

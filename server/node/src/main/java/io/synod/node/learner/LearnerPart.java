@@ -241,8 +241,7 @@ public final class LearnerPart implements RolePart {
         }
         LearnerRetention.Settings settings = learner.storage().configuration().retention();
         LogState state = role().logState();
-        RetentionNote note = storage.note(settings, state.retention(),
-                state.sessions().streams() != null || index.isUsed());
+        RetentionNote note = storage.note(settings, state.retention());
         return new KeptRetention(learner.storage().platform().machines().retention(settings, note, state.retention()),
                 storage, role(), scheduler());
     }

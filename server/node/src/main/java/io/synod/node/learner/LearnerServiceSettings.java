@@ -69,7 +69,7 @@ public record LearnerServiceSettings(String cluster, long clusterId, int id, Quo
         return new LearnerServiceSettings(description.cluster().name(), description.clusterId(), description.id(),
                 description.quorums(), isDurable, description.learnerDirectory(),
                 new LearnerRetention.Settings(isDurable ? RetentionLimits.of(properties).toChosen() : ChosenLimits.NONE,
-                        RetentionLimits.DEFAULTS.toRetention(), properties.get(LOCAL_BYTES_MAX)),
+                        properties.get(LOCAL_BYTES_MAX)),
                 description.continuation(),
                 new Memory(properties.get(MEMORY_INSTANCES), sizes.of(properties, MEMORY_BYTES)),
                 properties.get(CHECKPOINTS_KEPT), properties.get(LEARNER_FREE_BYTES_MIN),

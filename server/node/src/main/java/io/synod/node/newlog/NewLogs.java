@@ -3,12 +3,10 @@ package io.synod.node.newlog;
 import io.synod.answer.ProblemType;
 import io.synod.answer.StagedLevel;
 import io.synod.backup.BackupLayout;
-import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PaxosProperties;
 import io.synod.cluster.property.StorageKind;
 import io.synod.file.StoreFiles;
-import io.synod.learner.state.LogRetention;
 import io.synod.learner.state.LogState;
 import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointNotes;
@@ -24,7 +22,6 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
-import io.synod.retention.Retention;
 import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
@@ -158,9 +155,7 @@ public final class NewLogs {
         StoreFiles.syncTree(path);
         checked = continuation;
         LogState state = CopyCheck.stateAfter(stagedPath(), next.continuation().instance(), LogEngine.ROCKS);
-        RetentionFiles.carryOver(node.learnerDirectory(), stagedPath(),
-                state.retention().streams() == LogRetention.Streams.SPARED ? Retention.ALL.toLimits()
-                        : RetentionLimits.DEFAULTS.toChosen());
+        RetentionFiles.carryOver(node.learnerDirectory(), stagedPath());
         return state.nextLevel();
     }
 

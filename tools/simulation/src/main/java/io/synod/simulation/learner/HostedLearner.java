@@ -2,7 +2,6 @@ package io.synod.simulation.learner;
 
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.learner.Learner;
-import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerOutput;
 import io.synod.learner.output.LearnerRestored;
 import io.synod.learner.output.LearnerSnapshot;
@@ -90,9 +89,6 @@ public final class HostedLearner {
                     beganEmpty || part.store().first() > log().last());
         }
         scheduler().inside(() -> part.outputs().accept(output));
-        if (output instanceof Delivered instance) {
-            around.retentionCheck().delivered(learner.logId(), instance);
-        }
         if (output instanceof LearnerRestored(LearnerSnapshot snapshot)) {
             around.erasureCheck().begins(host(), snapshot);
             around.faults().erasures.skipped += learner.logState().lastErasure() > 0 ? 1 : 0;

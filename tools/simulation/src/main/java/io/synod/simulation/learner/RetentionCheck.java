@@ -1,25 +1,19 @@
 package io.synod.simulation.learner;
 
 import io.synod.cluster.RetentionLimits;
-import io.synod.learner.output.Delivered;
 import io.synod.node.policy.retention.LearnerRetention;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.ChosenLimits;
-import io.synod.protocol.Levels;
-import io.synod.protocol.LogId;
 import io.synod.retention.Retention;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
 import io.synod.simulation.random.SeededRandom;
-import io.synod.simulation.reference.ErasedForms;
 import io.synod.simulation.world.ClusterListener;
 import io.synod.simulation.world.Host;
 import io.synod.simulation.world.Phase;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Configures the retention of learners, changes it as an operator, and checks that learners drop only what somebody has
@@ -38,18 +32,14 @@ public final class RetentionCheck implements ClusterListener {
     private final Retention drawn;
     private final boolean acts;
 
-    /** Whether no learner is configured, and the drawn limits are the defaults. */
-    private final boolean isByDefault;
+    /** Whether no learner is configured, so that only an operator chooses limits. */
+    private final boolean isUnconfigured;
 
-    private final boolean isNewLog;
     private final Phase busy;
     private final LearnerHttp http;
     private final SeededRandom random;
     private final ClusterChecker checker;
     private final Checks checks;
-
-    /** The first instance that has delivered a value of a stream, in each log whose streams lift the defaults. */
-    private final Map<LogId, Long> firstOfStreams = new HashMap<>();
 
     private long lowestOrdered = Long.MAX_VALUE;
 
@@ -58,8 +48,7 @@ public final class RetentionCheck implements ClusterListener {
         this.drawn = options.cluster().keeping().retention();
         this.acts = actsIn(options);
         // A scenario keeps the whole log, and has no instance that its script does not cause.
-        this.isByDefault = drawn.equals(Retention.ALL) || acts && random.nextBoolean();
-        this.isNewLog = options.members().formingLevel() >= Levels.RETENTION;
+        this.isUnconfigured = drawn.equals(Retention.ALL) || acts && random.nextBoolean();
         this.busy = busy;
         this.http = http;
         this.random = random;
@@ -79,12 +68,11 @@ public final class RetentionCheck implements ClusterListener {
     LearnerRetention.Settings settings(boolean continues, long localBytesMax, SeededRandom own) {
         // A founder without limits lifts those of the whole cluster, and then no learner would ever have to skip.
         boolean isUntold = own.chance(UNTOLD_SHARE) && (acts || checker.logId().isKnown());
-        ChosenLimits told = isUntold || isByDefault ? ChosenLimits.NONE : drawn.toLimits();
+        ChosenLimits told = isUntold || isUnconfigured ? ChosenLimits.NONE : drawn.toLimits();
         if (acts && continues && random.chance(ROLLBACK_SHARE)) {
             told = new ChosenLimits(Long.MAX_VALUE, Long.MAX_VALUE, Math.max(1, drawn.instancesMax() / 4));
         }
-        return new LearnerRetention.Settings(told, isByDefault ? drawn : RetentionLimits.DEFAULTS.toRetention(),
-                localBytesMax);
+        return new LearnerRetention.Settings(told, localBytesMax);
     }
 
     @Override
@@ -111,29 +99,19 @@ public final class RetentionCheck implements ClusterListener {
         });
     }
 
-    /** A learner has delivered an instance. */
-    void delivered(LogId log, Delivered delivered) {
-        if (acts && isByDefault && isNewLog && log.equals(checker.logId())
-                && checker.levelAt(1) >= Levels.RETENTION
-                && delivered.runs().stream().flatMap(run -> ErasedForms.copiesIn(run).stream())
-                        .anyMatch(copy -> !copy.streams().isEmpty())) {
-            firstOfStreams.merge(log, delivered.instance(), Math::min);
-        }
-    }
-
     /**
      * Retention has moved a learner's first instance.
      *
      * @param last the last instance that the learner has delivered
      */
-    void cut(Host host, LogId log, long before, long first, long last) {
+    void cut(Host host, long before, long first, long last) {
         if (!acts) {
             return;
         }
         long had = last + 1 - before;
+        checks.that(!isUnconfigured || had > lowestOrdered, "K2",
+                "%s drops the values before instance %d by a limit that nobody has chosen", host, first);
         checks.that(had > Math.min(drawn.instancesMax(), lowestOrdered), "K3",
                 "%s drops some of its %d instances, and nobody has lowered the limit so far", host, had);
-        checks.that(had > lowestOrdered || first <= firstOfStreams.getOrDefault(log, Long.MAX_VALUE), "K2",
-                "%s drops the values of streams before instance %d by a limit that nobody has chosen", host, first);
     }
 }

@@ -35,8 +35,7 @@ public final class StoreWatch implements TableObserver {
         scheduler.check(() -> around.copiesCheck().cut(host, before, first, running.log().last()));
         scheduler.check(() -> around.keepingCheck().cut(host, running.checkpoints().all(), before, first,
                 running.log().last()));
-        scheduler.check(
-                () -> around.retentionCheck().cut(host, running.log().logId(), before, first, running.log().last()));
+        scheduler.check(() -> around.retentionCheck().cut(host, before, first, running.log().last()));
     }
 
     @Override

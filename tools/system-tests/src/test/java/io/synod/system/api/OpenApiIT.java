@@ -290,7 +290,7 @@ class OpenApiIT {
         raiseLevel(5);
 
         assertThat(call(200, "GET /api/retention?age=6d&bytes=3GB&instances=unlimited", "").at("/lowering/from")
-                .asString()).isEqualTo("age=7d");
+                .asString()).isEqualTo("age=unlimited,bytes=unlimited");
         assertThat(call(200, "GET /api/retention", "").has("retainedBytes")).isTrue();
         call(409, "POST /api/retention", "{\"age\":\"6d\"}");
         assertThat(call(200, "POST /api/retention", lower).path("limits").asString())

@@ -67,7 +67,7 @@ class ConsoleLogIT {
             browser.click("#to-cluster");
             browser.await("the consumer is shown", SOON,
                     "/<i>billing[0-9:]+121/.test(document.getElementById('consumers').textContent)");
-            browser.await("the streams have lifted the default limits", SOON,
+            browser.await("no limit is shown", SOON,
                     "/replica-0.*everything/.test(document.getElementById('kept').textContent)");
             assertThat(
                     browser.evaluate("String(document.querySelectorAll('#replicas tr, #acceptors tr:has(td)').length)"))

@@ -45,9 +45,8 @@ class KeptRetentionIT {
             synod.run("retention", "set", "instances=900000", "--yes").requireOk();
             assertThat(synod.run("retention").requireOk().out())
                     .startsWith("The cluster keeps age=unlimited,bytes=500MB,instances=900000.");
-            synod.run("submit", "--stream", "orders", "an event").requireOk();
-            Await.until("status says when events go", SOON,
-                    () -> synod.run("status").requireOk().out().contains("events of all streams go beyond 500MB"));
+            Await.until("status says when values go", SOON,
+                    () -> synod.run("status").requireOk().out().contains("oldest values go beyond 500MB"));
 
             synod.run("submit", "a value").requireOk();
             synod.run("backup", "--learner", "0", backup.toString()).requireOk();

@@ -5,7 +5,6 @@ import io.synod.answer.ConsumerStatus;
 import io.synod.answer.LogSummary;
 import io.synod.cluster.RetentionLimits;
 import io.synod.health.ConsumerHealth;
-import io.synod.learner.state.LogRetention;
 import io.synod.learner.state.LogState;
 import io.synod.logging.Logger;
 import io.synod.node.learner.log.DeliveredLog;
@@ -92,13 +91,6 @@ public final class LogSummaries {
             StorageState disk = store.state();
             Retention limits = consumers.retention().get();
             KeptRetention.View view = onDisk == null ? null : onDisk.view();
-            boolean isIndexed = consumers.index().isUsed();
-            // A new log knows whether it has streams. An older one knows only of its appends.
-            boolean hasStreams = consumers.ask(state -> switch (state.retention().streams()) {
-                case SPARED -> true;
-                case NONE_YET -> false;
-                case NOT_SPARED -> state.sessions().streams() != null || isIndexed;
-            });
             recent = new Recent(new LogSummary(log.first(),
                     millis == 0 || millis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(millis).toString(),
                     disk.directory() == null ? null : disk.usedBytes(),
@@ -106,7 +98,7 @@ public final class LogSummaries {
                     limit(limits.instancesMax(), view, Kind.INSTANCES), limit(limits.ageMillisMax(), view, Kind.AGE),
                     onDisk == null ? null : onDisk.extent().keptBytes(),
                     view == null || !view.log().isInLog() ? null : text(view.cluster().toLimits()),
-                    view == null ? null : text(view.overruled()), hasStreams,
+                    view == null ? null : text(view.overruled()),
                     all.size(), all.stream().sorted(urgency.reversed()).limit(CONSUMERS_SHOWN).toList()), all,
                     consumers.ask(LogState::objectCount));
         } catch (InterruptedException | RuntimeException e) {
@@ -121,10 +113,9 @@ public final class LogSummaries {
         return limits.equals(ChosenLimits.NONE) ? null : RetentionLimits.of(limits).toString();
     }
 
-    /** A default that streams have lifted stays a number, because programs expect one where nobody chose a limit. */
+    /** A limit that nobody has chosen is the largest number, because programs expect a number there. */
     private static @Nullable Long limit(long value, KeptRetention.@Nullable View view, Kind kind) {
-        boolean isLifted = view != null && view.log().streams() == LogRetention.Streams.SPARED
-                && !view.log().policy().limits().has(kind);
-        return value == Long.MAX_VALUE && !isLifted ? null : value;
+        boolean isOpen = view != null && !view.log().policy().limits().has(kind);
+        return value == Long.MAX_VALUE && !isOpen ? null : value;
     }
 }

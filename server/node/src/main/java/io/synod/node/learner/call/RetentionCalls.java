@@ -3,7 +3,6 @@ package io.synod.node.learner.call;
 import io.synod.answer.ProblemType;
 import io.synod.answer.RetentionStatus;
 import io.synod.cluster.RetentionLimits;
-import io.synod.learner.state.LogRetention;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.storage.KeptRetention;
@@ -91,10 +90,9 @@ public final class RetentionCalls {
         RetentionLimits lowered = highest.above(proposed.or(highest));
         return new RetentionStatus(log.logId().toString(), cluster.toString(),
                 (isInLog ? RetentionLimits.of(view.log().policy().limits())
-                        : kept.differingFrom(RetentionLimits.DEFAULTS)).toString(),
+                        : kept.differingFrom(RetentionLimits.UNLIMITED)).toString(),
                 RetentionLimits.of(view.log().policy().ordered()).toString(),
-                RetentionLimits.of(view.limits().toLimits()).toString(), isInLog,
-                view.log().streams() != LogRetention.Streams.NOT_SPARED, log.first(), keptBytes(),
+                RetentionLimits.of(view.limits().toLimits()).toString(), isInLog, log.first(), keptBytes(),
                 lowered.equals(RetentionLimits.NONE) ? null : lowering(lowered, proposed.or(kept)));
     }
 

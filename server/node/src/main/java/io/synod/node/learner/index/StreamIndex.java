@@ -89,7 +89,7 @@ public final class StreamIndex implements AutoCloseable {
     }
 
     /** Returns whether this process or an earlier one has indexed the log, because somebody has asked for streams. */
-    public boolean isUsed() {
+    private boolean isUsed() {
         return follower != null && follower.exists();
     }
 

@@ -255,7 +255,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
      * @param snapshots the peer's {@link #snapshots}; at least one
      */
     Holding holdingOfEarlierVersion(List<Long> snapshots) throws IOException {
-        RetentionLimits kept = retention(RetentionLimits.DEFAULTS);
+        RetentionLimits kept = retention(RetentionLimits.FORMER_DEFAULTS);
         long first = snapshots.getFirst() + 1;
         long last = snapshots.getLast() + 1;
         return kept.equals(RetentionLimits.NONE) ? Holding.inMemory(first, last)

@@ -42,23 +42,13 @@ public final class KeptRetention {
     public record Storage(DurableLearnerStore store, RetentionFiles files, Consumer<Retention> cutLimits) {
 
         /**
-         * Returns what the learner begins with.
+         * Returns what the learner begins with. A store whose version recorded no limits has the configured ones.
          *
          * @param log what the stored log says
-         * @param hasStreams whether the stored log is known to have streams
          */
-        public RetentionNote note(LearnerRetention.Settings settings, LogRetention log, boolean hasStreams) {
-            RetentionNote stored = files.storedOrRebuilt(log);
-            if (stored != null) {
-                return stored;
-            }
-            RetentionNote assumed = LearnerRetention.noteOfUnknown(settings, store.extent(), hasStreams);
-            if (!assumed.kept().equals(settings.configured().or(settings.defaults().toLimits()))) {
-                logger.warn("An earlier version has recorded no retention for this store, which has streams or more"
-                        + " than the defaults allow. So the learner keeps {}. After 'synod upgrade', 'synod retention"
-                        + " set' lowers that", RetentionLimits.of(assumed.kept()));
-            }
-            return assumed;
+        public RetentionNote note(LearnerRetention.Settings settings, LogRetention log) {
+            return Objects.requireNonNullElse(files.storedOrRebuilt(log),
+                    new RetentionNote(settings.configured(), null, true));
         }
     }
 

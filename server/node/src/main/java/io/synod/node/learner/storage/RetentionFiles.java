@@ -152,25 +152,21 @@ public final class RetentionFiles {
 
     /**
      * Carries a learner's retention over into the backup that is about to replace its store, so that a restore lowers
-     * no limit.
+     * no limit. A limit that the backup leaves open keeps everything already.
      *
      * @param directory the learner's data directory
      * @param backup the directory that holds the backup's store
-     * @param open the value of each limit that the backup leaves open
      */
-    public static void carryOver(Path directory, Path backup, ChosenLimits open) throws IOException {
+    public static void carryOver(Path directory, Path backup) throws IOException {
         RetentionLimits recorded = checked(backup);
         RetentionLimits own = checked(directory);
         if (recorded != null && own != null) {
             ChosenLimits theirs = recorded.toChosen();
             ChosenLimits ours = own.toChosen();
-            StoreFiles.write(note(backup), RetentionLimits.of(ChosenLimits.of(
-                    kind -> theirs.has(kind) || ours.get(kind) == Long.MAX_VALUE || ours.get(kind) > open.get(kind)
-                            ? Math.max(theirs.get(kind), ours.get(kind))
-                            : ChosenLimits.OPEN))
-                    .toNote());
-        } else if (own != null && !own.above(RetentionLimits.DEFAULTS).equals(RetentionLimits.NONE)) {
-            StoreFiles.write(note(backup), own.above(RetentionLimits.DEFAULTS).or(RetentionLimits.DEFAULTS).toNote());
+            ChosenLimits higher = ChosenLimits.of(kind -> theirs.has(kind) || ours.get(kind) == Long.MAX_VALUE
+                    ? Math.max(theirs.get(kind), ours.get(kind))
+                    : ChosenLimits.OPEN);
+            StoreFiles.write(note(backup), RetentionLimits.of(higher).toNote());
         }
     }
 

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how much of the log one learner keeps, and which change of the cluster's policy it asks for (rules K2 to K5).
- * Only an operator's order lowers a limit that the learner runs with. Everything else raises limits: the learner's
- * configuration, the policy, and below protocol level 5 the other learners. The learner in turn raises the policy to
- * its own limits, so that new members get them. Not thread-safe.
+ * A limit that nobody has chosen drops nothing. Only an operator's order lowers a limit that the learner runs with.
+ * Everything else raises limits: the learner's configuration, the policy, and below protocol level 5 the other
+ * learners. The learner in turn raises the policy to its own limits, so that new members get them. Not thread-safe.
  */
 @Deterministic
 public final class LearnerRetention {
@@ -23,10 +23,9 @@ public final class LearnerRetention {
      * What a learner's configuration says.
      *
      * @param configured the limits that it names
-     * @param defaults the limits that apply where nobody has chosen one
      * @param localBytesMax how many bytes this learner holds at most, whatever the cluster keeps
      */
-    public record Settings(ChosenLimits configured, Retention defaults, long localBytesMax) {}
+    public record Settings(ChosenLimits configured, long localBytesMax) {}
 
     private static final long BEHIND = -1;
 
@@ -48,7 +47,13 @@ public final class LearnerRetention {
     private boolean isAdded;
     private boolean hasValues;
     private boolean hasPeers;
-    private boolean hasInherited;
+
+    /**
+     * Whether the learner began on an empty directory in a log with values and without a policy. It may be a late
+     * founder, whose configuration must count. Or it has lost its disk, while the others keep everything. So it asks
+     * for its limits as a founder does, but follows if another learner raises them (rule K4).
+     */
+    private boolean mayBeNew;
 
     /** @param log what the learner's store says */
     public LearnerRetention(Settings settings, RetentionNote note, LogRetention log) {
@@ -65,6 +70,7 @@ public final class LearnerRetention {
         kept = ChosenLimits.of(kind -> configured.has(kind)
                 && rules.takesConfigured(configured.get(kind), valueOf(noted, kind)) ? configured.get(kind)
                         : noted.get(kind));
+        kept = withoutFormerDefaults(kept);
         ChosenLimits before = note.configured();
         isCarried = note.isCarried();
         if (isCarried) {
@@ -77,14 +83,16 @@ public final class LearnerRetention {
     }
 
     /**
-     * Returns the note for a store whose version recorded no limits. If the store has streams, or more than the
-     * defaults allow, then nothing says that anybody wanted the defaults, and the other limits are lifted (rule K3).
+     * In a log that was formed below level 5, versions up to 0.7.0 record their defaults in notes, give them to peers,
+     * and may put them into the policy. So such a number counts only if the configuration or an order has it (rule K2).
      */
-    public static RetentionNote noteOfUnknown(Settings settings, LogExtent stored, boolean hasStreams) {
-        Retention usual = Retention.of(settings.configured().or(settings.defaults().toLimits()));
-        return new RetentionNote(settings.configured()
-                .or((hasStreams || stored.hasOutgrown(usual) ? Retention.ALL : settings.defaults()).toLimits()), null,
-                true);
+    private ChosenLimits withoutFormerDefaults(ChosenLimits limits) {
+        return ChosenLimits.of(kind -> {
+            long limit = limits.get(kind);
+            boolean isChosen = !log.isFormedBelow5() || limit != ChosenLimits.FORMER_DEFAULTS.get(kind)
+                    || limit == settings.configured().get(kind) || limit == log.policy().ordered().get(kind);
+            return isChosen ? limit : ChosenLimits.OPEN;
+        });
     }
 
     /** Takes what the log says after the learner's last instance. */
@@ -116,10 +124,9 @@ public final class LearnerRetention {
      */
     public void inherit(ChosenLimits theirs, boolean added) {
         if (!isSettled && !theirs.equals(ChosenLimits.NONE)) {
-            hasInherited = true;
             ChosenLimits own = kept;
-            kept = ChosenLimits.of(kind -> (added || !settings.configured().has(kind))
-                    && theirs.get(kind) > valueOf(own, kind) ? theirs.get(kind) : own.get(kind));
+            kept = withoutFormerDefaults(ChosenLimits.of(kind -> (added || !settings.configured().has(kind))
+                    && theirs.get(kind) > valueOf(own, kind) ? theirs.get(kind) : own.get(kind)));
         }
     }
 
@@ -141,6 +148,7 @@ public final class LearnerRetention {
         }
         if (!isSettled && present != BEHIND) {
             isSettled = true;
+            mayBeNew = log.revision() == 0 && hasPeers && present > 0 && hasValues;
             if (!isFounder()) {
                 ChosenLimits own = kept;
                 kept = ChosenLimits.of(kind -> own.has(kind) && own.get(kind) > valueOf(policy(), kind) ? own.get(kind)
@@ -148,7 +156,7 @@ public final class LearnerRetention {
             }
         }
         if (isSettled && log.revision() > 0) {
-            kept = ChosenLimits.of(this::followed);
+            kept = withoutFormerDefaults(ChosenLimits.of(this::followed));
         }
         if (present != BEHIND) {
             ChosenLimits ordered = log.policy().ordered();
@@ -159,12 +167,8 @@ public final class LearnerRetention {
         }
     }
 
-    /** A learner on an empty directory may be one that has lost its disk, while the others have kept all streams. */
     private boolean isFounder() {
-        if (log.revision() == 0) {
-            return !isAdded && !(hasPeers && present > 0 && log.streams() == LogRetention.Streams.SPARED);
-        }
-        return !isAdded && (log.revision() > present || !hasValues);
+        return !isAdded && (log.revision() == 0 || log.revision() > present || !hasValues);
     }
 
     /** A learner that has always been configured with less than the others goes on so, as in earlier releases. */
@@ -175,7 +179,7 @@ public final class LearnerRetention {
     }
 
     private boolean isOwn(Kind kind) {
-        return kept.has(kind) && kept.get(kind) == settings.configured().get(kind);
+        return !mayBeNew && kept.has(kind) && kept.get(kind) == settings.configured().get(kind);
     }
 
     private ChosenLimits policy() {
@@ -183,10 +187,7 @@ public final class LearnerRetention {
     }
 
     private long valueOf(ChosenLimits limits, Kind kind) {
-        if (limits.has(kind)) {
-            return limits.get(kind);
-        }
-        return rules.defaultsApply(log.streams()) ? settings.defaults().toLimits().get(kind) : Long.MAX_VALUE;
+        return limits.has(kind) ? limits.get(kind) : rules.unchosen(kind);
     }
 
     /** Returns the change that the learner asks for; null if the policy has all that this learner keeps. */
@@ -199,15 +200,16 @@ public final class LearnerRetention {
         return next.equals(log.policy()) ? null : new LogEntry.RetentionChange(log.revision(), next);
     }
 
+    /**
+     * A limit is raised to a number, and never opened again. A learner of 0.7.0 takes an open limit for its default, so
+     * it would raise that limit to its own, and the two learners would undo each other's changes without end.
+     */
     private long claimed(Kind kind) {
-        ChosenLimits stated = log.policy().configured();
         if (log.revision() == 0) {
-            // The notes of earlier releases have the defaults as numbers, and nobody has chosen those.
-            boolean isDefault = log.streams() == LogRetention.Streams.NOT_SPARED
-                    && valueOf(kept, kind) == valueOf(ChosenLimits.NONE, kind);
-            return isDefault ? ChosenLimits.OPEN : kept.get(kind);
+            return kept.get(kind);
         }
-        return !log.policy().ordered().has(kind) && valueOf(kept, kind) > valueOf(stated, kind) ? kept.get(kind)
+        ChosenLimits stated = log.policy().configured();
+        return !log.policy().ordered().has(kind) && valueOf(kept, kind) > valueOf(stated, kind) ? valueOf(kept, kind)
                 : stated.get(kind);
     }
 
@@ -217,7 +219,7 @@ public final class LearnerRetention {
         return new LogEntry.RetentionChange(log.revision(), (own == null ? log.policy() : own.policy()).order(limits));
     }
 
-    /** Returns the limits of the cluster's policy, with the defaults that apply. */
+    /** Returns the limits of the cluster's policy. */
     public Retention ofCluster() {
         return Retention.of(ChosenLimits.of(kind -> valueOf(policy(), kind)));
     }
@@ -247,20 +249,25 @@ public final class LearnerRetention {
             return withinDisk(isDiskFull && isSettled ? new Retention(Long.MAX_VALUE, kept().bytesMax(), Long.MAX_VALUE)
                     : Retention.ALL);
         }
-        return isSettled || hasInherited || !isAdded ? limits()
-                : withinDisk(Retention.of(kept.or(Retention.ALL.toLimits())));
+        return mayBeNew && log.revision() == 0 ? withinDisk(Retention.ALL) : limits();
     }
 
     /**
      * Returns the limits that the learner will run with once it is as far as another learner. The policy may have been
-     * raised or lowered in the instances between them.
+     * raised or lowered in the instances between them. A learner of 0.7.0 states its defaults as the policy, so these
+     * numbers justify nothing at a learner that has run with other limits (rule K2).
      */
     public Retention limitsAt(Holding ahead) {
         return withinDisk(Retention.of(ChosenLimits.of(kind -> {
             if (ahead.ordered().has(kind)) {
                 return Math.max(ahead.ordered().get(kind), raising.get(kind));
             }
-            return isSettled && isOwn(kind) ? kept.get(kind) : Math.max(ahead.policy().get(kind), kept.get(kind));
+            if (isSettled && isOwn(kind)) {
+                return kept.get(kind);
+            }
+            long stated = ahead.policy().get(kind);
+            boolean mayBeDefault = stated == ChosenLimits.FORMER_DEFAULTS.get(kind) && stated != kept.get(kind);
+            return isSettled && mayBeDefault ? Long.MAX_VALUE : Math.max(stated, kept.get(kind));
         })));
     }
 
@@ -286,9 +293,6 @@ public final class LearnerRetention {
         }
         ChosenLimits done =
                 ChosenLimits.of(kind -> raising.has(kind) ? ChosenLimits.OPEN : settings.configured().get(kind));
-        // Version 0.4.0 takes a note that lacks a limit for one that is not settled.
-        boolean inFull = isSettled && log.streams() == LogRetention.Streams.NOT_SPARED;
-        return new RetentionNote(inFull ? kept.or(settings.defaults().toLimits()) : kept, isSettled ? done : null,
-                isSettled);
+        return new RetentionNote(kept, isSettled ? done : null, isSettled);
     }
 }

@@ -34,12 +34,6 @@ public record LogExtent(NavigableMap<Long, Mark> marks, long last, long bytes, l
                 Objects.requireNonNull(marks.get(cut)).bytes() - marks.firstEntry().getValue().bytes());
     }
 
-    /** Returns whether limits would have dropped more at the newest snapshot, so the store has not had them. */
-    public boolean hasOutgrown(Retention limits) {
-        Mark newest = marks.lastEntry().getValue();
-        return limits.cut(marks, marks.lastKey(), newest.bytes(), newest.timeMillis()) > marks.firstKey();
-    }
-
     /**
      * Returns the {@link Holding#reach} of this log. The log is cut only at marks, so a limit of bytes or instances
      * leaves up to the distance of two marks less than it allows. That distance counts twice, since a large batch or a

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a learner remembers about retention from one start to the next.
  *
- * @param kept the limits that the learner runs with. A default applies where one is open
+ * @param kept the limits that the learner runs with. One that is open drops nothing
  * @param configured the configuration that has had its effect; null if that is not known
  * @param isSettled false while a learner that began on a new store does not know the cluster's limits
  * @param isCarried whether the limits came with a backup or from version 0.4.0, and have yet to be compared with the

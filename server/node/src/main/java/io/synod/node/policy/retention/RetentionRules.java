@@ -1,6 +1,6 @@
 package io.synod.node.policy.retention;
 
-import io.synod.learner.state.LogRetention;
+import io.synod.protocol.ChosenLimits.Kind;
 
 /**
  * Holds the decisions that keep retention from dropping too much. Each decision is a method of its own, so that a test
@@ -17,9 +17,9 @@ class RetentionRules {
         return Math.min(wanted, checkpoint);
     }
 
-    /** Returns whether the default limits apply to a log (rule K2). */
-    boolean defaultsApply(LogRetention.Streams streams) {
-        return streams != LogRetention.Streams.SPARED;
+    /** Returns the value of a limit that nobody has chosen (rule K2). */
+    long unchosen(Kind kind) {
+        return Long.MAX_VALUE;
     }
 
     /** Returns whether a limit of the configuration replaces the one that a learner has kept so far (rule K3). */

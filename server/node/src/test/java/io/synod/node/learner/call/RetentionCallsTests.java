@@ -52,7 +52,7 @@ class RetentionCallsTests {
     private static KeptRetention.View view(long revision, long ofCluster, long own) {
         Retention limits = new Retention(own, Long.MAX_VALUE, Long.MAX_VALUE);
         return new KeptRetention.View(
-                new LogRetention(true, revision, ClusterRetention.NONE, LogRetention.Streams.NOT_SPARED),
+                new LogRetention(true, revision, ClusterRetention.NONE, true),
                 new Retention(ofCluster, Long.MAX_VALUE, Long.MAX_VALUE), limits, limits, ChosenLimits.NONE);
     }
 

@@ -59,7 +59,7 @@ class PeerFactsTests {
 
     private final DeliveredLog log = Logs.inMemory(8, 1 << 20);
     private final KeptErasures record = mock();
-    private volatile RetentionLimits limits = RetentionLimits.DEFAULTS;
+    private volatile RetentionLimits limits = RetentionLimits.FORMER_DEFAULTS;
     private HttpServer server;
     private PeerSource peer;
 
@@ -104,7 +104,7 @@ class PeerFactsTests {
         assertThat(peer.held(LOG)).isEqualTo(new HeldLog(2, LOG, HOLDING, HASHES));
         assertThat(peer.stored(LOG)).isEqualTo(4);
         assertThat(peer.records(LOG, new Range(1, 1), 100).instances()).containsExactly(log.get(1));
-        assertThat(peer.retention()).isEqualTo(RetentionLimits.DEFAULTS);
+        assertThat(peer.retention()).isEqualTo(RetentionLimits.FORMER_DEFAULTS);
     }
 
     @Test

@@ -24,7 +24,7 @@ class RetentionFlipsTests {
     void belowLevelFiveAFlipRefusesTheStartOrChangesNoLimit(@TempDir Path directory) throws IOException {
         Path whole = directory.resolve("whole");
         Files.createDirectories(whole.resolve("store"));
-        var _ = RetentionFiles.open(whole, RetentionLimits.DEFAULTS, true);
+        var _ = RetentionFiles.open(whole, RetentionLimits.FORMER_DEFAULTS, true);
         Path file = Objects.requireNonNull(BitFlips.files(whole).get(FileKind.RETENTION)).getFirst();
 
         new BitFlips(whole, flip -> {
@@ -36,7 +36,7 @@ class RetentionFlipsTests {
                 flip.requireNamedIn(e, "start the learner once with all of");
                 return;
             }
-            assertThat(Objects.requireNonNull(note).kept()).isEqualTo(RetentionLimits.DEFAULTS.toChosen());
+            assertThat(Objects.requireNonNull(note).kept()).isEqualTo(RetentionLimits.FORMER_DEFAULTS.toChosen());
         }).at(file, LongStream.range(0, Files.size(file)).map(at -> 8 * at + at % 8).toArray());
     }
 
@@ -56,7 +56,7 @@ class RetentionFlipsTests {
     void aFlipInTheConfigurationThatHadItsEffectChangesNoLimit(@TempDir Path directory) throws IOException {
         Path whole = directory.resolve("whole");
         Files.createDirectories(whole.resolve("store"));
-        ChosenLimits limits = RetentionLimits.DEFAULTS.toChosen();
+        ChosenLimits limits = RetentionLimits.FORMER_DEFAULTS.toChosen();
         RetentionFiles.open(whole, RetentionLimits.NONE, true).store(new RetentionNote(limits, limits, true));
         Path file = Objects.requireNonNull(BitFlips.files(whole).get(FileKind.CONFIGURED)).getFirst();
         new BitFlips(whole, flip -> assertThat(RetentionFiles.open(flip.directory(), RetentionLimits.NONE, false)

@@ -1,6 +1,7 @@
 package io.synod.node.policy.retention;
 
 import io.synod.learner.state.LogRetention;
+import io.synod.protocol.ChosenLimits.Kind;
 import io.synod.simulation.node.Roles;
 
 /** Learners that are broken on purpose in how they apply retention. */
@@ -24,12 +25,12 @@ public final class RetentionMutants {
         };
     }
 
-    /** It goes on applying the default limits when a new log has streams. */
-    public static Roles dropsStreamsByDefault() {
+    /** It applies a limit of instances that nobody has chosen. */
+    public static Roles dropsByDefault() {
         return with(new RetentionRules() {
             @Override
-            boolean defaultsApply(LogRetention.Streams streams) {
-                return true;
+            long unchosen(Kind kind) {
+                return kind == Kind.INSTANCES ? 100 : Long.MAX_VALUE;
             }
         });
     }
