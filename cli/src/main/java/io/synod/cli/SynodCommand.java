@@ -28,6 +28,7 @@ import io.synod.cli.members.UpgradeCommand;
 import io.synod.cli.recovery.RecoverCommand;
 import io.synod.cli.recovery.RestoreCommand;
 import io.synod.cli.remote.AccessOption;
+import io.synod.cli.remote.ClusterOption;
 import io.synod.cli.repair.RepairCommand;
 import io.synod.cli.repair.ScrubCommand;
 import io.synod.cli.shared.CommandFailure;
@@ -62,6 +63,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -170,10 +172,7 @@ public final class SynodCommand implements Runnable {
         commands.forEach(commandLine::addSubcommand);
         commandLine.setExecutionExceptionHandler((failure, command, parsed) -> reportFailure(failure, command));
         commandLine.setParameterExceptionHandler((mistake, args) -> reportMistake(mistake, args));
-        commandLine.setExecutionStrategy(parsed -> {
-            parsed.subcommands().forEach(AccessOption::tellIfVariableIsUnused);
-            return new CommandLine.RunLast().execute(parsed);
-        });
+        commandLine.setExecutionStrategy(SynodCommand::executeGuarded);
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         describeExitStatuses(commandLine);
         commandLine.getSubcommands().values().forEach(command -> hideStandardOptions(command.getCommandSpec()));
@@ -182,6 +181,21 @@ public final class SynodCommand implements Runnable {
         commandLine.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
         commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, SynodCommand::listByTask);
         return commandLine;
+    }
+
+    private static int executeGuarded(ParseResult parsed) {
+        Integer helped = CommandLine.executeHelpRequest(parsed);
+        if (helped != null) {
+            return helped;
+        }
+        for (ParseResult command : parsed.subcommands()) {
+            try {
+                new ClusterGuard(command, ClusterOption::environment).check();
+            } catch (RuntimeException | InterruptedException e) {
+                return reportFailure(e, command.commandSpec().commandLine());
+            }
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     private static String listByTask(CommandLine.Help help) {

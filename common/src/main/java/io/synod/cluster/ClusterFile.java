@@ -11,6 +11,7 @@ import static io.synod.cluster.property.PaxosProperties.QUORUM_PHASE2;
 import static io.synod.cluster.property.PaxosProperties.VALUE_BYTES_MAX;
 
 import io.synod.client.ClientSettings;
+import io.synod.cluster.http.ConnectionString;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.key.KeySource;
 import io.synod.cluster.property.ConfigurationException;
@@ -35,12 +36,15 @@ import io.synod.udp.DatagramSizes;
 import io.synod.udp.address.IpLiterals;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -272,6 +276,26 @@ public final class ClusterFile {
 
     static PeerAddress usualHttp(PeerAddress udp) {
         return new PeerAddress(udp.host(), udp.port() + NodeType.HTTP_ABOVE_UDP);
+    }
+
+    /**
+     * Returns whether a connection string has the HTTP address of one of this file's nodes. Host names are looked up
+     * only if they differ and their ports are equal.
+     */
+    public boolean sharesAHostWith(ConnectionString url) {
+        List<PeerAddress> own = new ArrayList<>(http.values());
+        (namedNodes().isEmpty() ? addresses.addresses().keySet() : namedNodes()).forEach(node -> own.add(http(node)));
+        return url.hosts().stream().anyMatch(own::contains) || url.hosts().stream().anyMatch(
+                host -> own.stream().anyMatch(one -> one.port() == host.port() && isSameHost(one.host(), host.host())));
+    }
+
+    private static boolean isSameHost(String one, String other) {
+        try {
+            return !Collections.disjoint(List.of(InetAddress.getAllByName(one)),
+                    List.of(InetAddress.getAllByName(other)));
+        } catch (UnknownHostException ignored) {
+            return false;
+        }
     }
 
     /** Returns the HTTP addresses of the learners, in the order of their ids. */

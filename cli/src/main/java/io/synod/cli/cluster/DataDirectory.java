@@ -52,6 +52,11 @@ public record DataDirectory(Path path) {
         return path.resolve("cluster.properties");
     }
 
+    /** Returns whether a cluster file is the plan of a cluster that has run here, or in the original of this copy. */
+    public boolean isNamedBy(Path clusterFile) {
+        return Files.isDirectory(runDirectory()) && ProcessHome.isSame(clusterFile, planFile());
+    }
+
     /** The file with the whole {@link ApplicationUrl}. */
     public Path urlFile() {
         return path.resolve("url");
@@ -336,10 +341,11 @@ public record DataDirectory(Path path) {
         }
     }
 
-    /** Returns the process of a service if it lives; null if it does not, or was never started here. */
+    /** Returns the process of a service if it lives; null if it does not, or runs on the original of this copy. */
     public @Nullable ServiceProcess living(ServiceName service) {
         ServiceProcess process = ServiceProcess.read(pidFile(service));
-        return process != null && process.isAlive() ? process : null;
+        return process != null && process.isAlive() && !ProcessHome.OF_THIS_SYSTEM.isElsewhere(process, service, this)
+                ? process : null;
     }
 
     /** Returns all that live. */

@@ -7,6 +7,9 @@ import java.util.List;
 @FunctionalInterface
 public interface Launch {
 
+    /** The argument that names a service begins with this text. */
+    String SERVICE = "-Dsynod.service=";
+
     /**
      * Returns the command line of a process. Its program must keep its process id for as long as it runs.
      *
@@ -17,7 +20,7 @@ public interface Launch {
     /** Returns the beginning of a command line: Java, the token, and the options that all services have. */
     static List<String> java(ServiceName service, String token) {
         List<String> command = new ArrayList<>(
-                List.of(Installation.java().toString(), "-Dsynod.service=" + service, "-Dsynod.token=" + token));
+                List.of(Installation.java().toString(), SERVICE + service, "-Dsynod.token=" + token));
         command.addAll(JvmFlags.service(System.getenv(JvmFlags.ENVIRONMENT)));
         return command;
     }

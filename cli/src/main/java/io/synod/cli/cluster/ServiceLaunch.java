@@ -16,13 +16,17 @@ import org.jspecify.annotations.Nullable;
 public record ServiceLaunch(Installation installation, DataDirectory data, ClusterPlan plan,
         @Nullable ClassArchive archive, RetentionLimits retention) implements Launch {
 
+    /** {@link ProcessHome} and {@link OtherCluster} look for these arguments, also in processes of earlier releases. */
+    static final String PLAN = "--spring.config.additional-location=";
+    static final String HTTP_PORT = "--server.port=";
+
     @Override
     public List<String> command(ServiceName service, String token) {
         List<String> command = new ArrayList<>(Launch.java(service, token));
         command.addAll(installation.program(service.type(), archive));
-        command.add("--spring.config.additional-location=" + data.planFile().toUri());
+        command.add(PLAN + data.planFile().toUri());
         command.add("--paxos.id=" + service.id());
-        command.add("--server.port=" + plan.httpPort(service));
+        command.add(HTTP_PORT + plan.httpPort(service));
         if (plan.sealed()) {
             command.add("--paxos.security.key-file=" + data.keyFile(service.type()));
         }

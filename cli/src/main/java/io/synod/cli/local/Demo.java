@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -205,6 +206,7 @@ final class Demo {
         List<String> command = new ArrayList<>(List.of(installation.script().toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().keySet().removeAll(Set.of("SYNOD_URL", "SYNOD_CLUSTER"));
         builder.environment().put("SYNOD_DATA", data.path().toString());
         builder.environment().put("SYNOD_BUILD", "skip");
         return builder;

@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /**
- * Selects the cluster of a command that also works with only a connection string. Scripts for 0.4.0 may have
- * {@value #VARIABLE} set for their applications. So that variable comes after every other way to name a cluster, and a
- * command says which cluster it takes whenever the variable is set and no option decides.
+ * Selects the cluster of a command that also works with only a connection string. If {@value #VARIABLE} is set beside a
+ * cluster file, the command has not begun unless both name the same cluster. The file is then used, since it may have
+ * an operator's token.
  */
 public final class AccessOption {
 
     public static final String URL = "--url";
+    /** The environment variable that stands for {@value #URL}. */
+    public static final String VARIABLE = "SYNOD_URL";
 
-    private static final String VARIABLE = "SYNOD_URL";
     private static final Duration DEADLINE = Duration.ofSeconds(10);
     private static final List<String> SELECT_A_CLUSTER = List.of("--data", "--cluster");
     private static final List<String> SELECT_A_NODE = List.of("--learner", "--proposer");
@@ -40,7 +40,7 @@ public final class AccessOption {
 
     @Option(names = URL, paramLabel = "URL",
             description = "A connection string, such as synods://TOKEN@host:8500, in place of a cluster file (default: "
-                    + VARIABLE + ", if nothing else names a cluster).")
+                    + VARIABLE + ").")
     private @Nullable String url;
 
     /** Opens the cluster for a command that submits nothing. */
@@ -52,34 +52,8 @@ public final class AccessOption {
         if (url != null) {
             return connect(URL, url, deadline);
         }
-        ParseResult parsed = command.commandLine().getParseResult();
-        String variable = variableFor(parsed);
-        if (variable == null) {
-            return byFile.get();
-        }
-        String objection = whyUnused(variable, ClusterOption.implicitChoice(), parsed);
-        if (objection == null) {
-            return connect(VARIABLE, variable, deadline);
-        }
-        tell(command, VARIABLE + " is not used, since " + objection);
-        return byFile.get();
-    }
-
-    /**
-     * Returns why the variable does not count; null if it does.
-     *
-     * @param other the variable or the file that also names a cluster; null for none
-     */
-    static @Nullable String whyUnused(String variable, @Nullable String other, ParseResult parsed) {
-        if (other != null) {
-            return other + " names a cluster; " + URL + " overrides that";
-        }
-        String instead = "; using the default ports of this host";
-        if (!ConnectionString.hasScheme(variable)) {
-            return "it begins with neither synod:// nor synods://" + instead;
-        }
-        return SELECT_A_NODE.stream().filter(parsed::hasMatchedOption).findFirst()
-                .map(option -> option + " selects a node" + instead).orElse(null);
+        String variable = ClusterOption.environment(VARIABLE);
+        return variable == null || cluster.isNamed() ? byFile.get() : connect(VARIABLE, variable, deadline);
     }
 
     /** Opens the cluster for a command that submits. */
@@ -103,13 +77,22 @@ public final class AccessOption {
         refuse(SELECT_A_CLUSTER, " and " + source + " both select a cluster; give only one of them");
         refuse(SELECT_A_NODE, " needs the cluster file, since a connection by " + source + " chooses the node itself");
         ConnectionString parsed = parse(source, text);
-        Path tokenFile = cluster.tokenFile() != null || parsed.token() != null ? cluster.tokenFile()
-                : fileIn(ServiceCalls.TOKEN_FILE);
-        ClusterAccess access = UrlAccess.open(parsed, tokenFile, deadline);
+        ClusterAccess access = connect(parsed, cluster.tokenFile(), deadline);
         if (source.equals(VARIABLE)) {
-            tell(command, "using " + parsed + " from " + VARIABLE);
+            command.commandLine().getErr().println("synod: using " + parsed + " from " + VARIABLE);
         }
         return access;
+    }
+
+    /** @param tokenFile overrides the token of the connection string; null for none */
+    static ClusterAccess connect(ConnectionString url, @Nullable Path tokenFile) throws InterruptedException {
+        return connect(url, tokenFile, DEADLINE);
+    }
+
+    private static ClusterAccess connect(ConnectionString url, @Nullable Path tokenFile, Duration deadline)
+            throws InterruptedException {
+        return UrlAccess.open(url,
+                tokenFile != null || url.token() != null ? tokenFile : fileIn(ServiceCalls.TOKEN_FILE), deadline);
     }
 
     private void refuse(List<String> options, String why) {
@@ -120,7 +103,12 @@ public final class AccessOption {
         }
     }
 
-    private static ConnectionString parse(String source, String text) {
+    /**
+     * Reads the connection string of an option or a variable.
+     *
+     * @throws CommandFailure if the text is none. The message names the source, and does not quote the text
+     */
+    public static ConnectionString parse(String source, String text) {
         try {
             ConnectionString given = ConnectionString.parse(text);
             return !given.usesTls() || given.caFile() != null ? given
@@ -136,27 +124,8 @@ public final class AccessOption {
         return name == null ? null : Path.of(name);
     }
 
-    /** Returns the text of the variable; null if it is not set, names the local cluster, or yields to an option. */
-    private static @Nullable String variableFor(ParseResult parsed) {
-        String variable = ClusterOption.environment(VARIABLE);
-        return variable == null || SELECT_A_CLUSTER.stream().anyMatch(parsed::hasMatchedOption)
-                || ClusterOption.isOfLocalCluster(variable) ? null : variable;
-    }
-
     /** Returns whether a command works on a cluster, and takes no connection string for that. */
     public static boolean needsClusterFile(CommandSpec command) {
         return command.findOption("--cluster") != null && command.findOption(URL) == null;
-    }
-
-    /** Warns a user who may expect an operator's command to go by the variable. */
-    public static void tellIfVariableIsUnused(ParseResult parsed) {
-        CommandSpec command = parsed.commandSpec();
-        if (needsClusterFile(command) && variableFor(parsed) != null) {
-            tell(command, VARIABLE + " is not used, since " + command.name() + " needs the cluster file");
-        }
-    }
-
-    private static void tell(CommandSpec command, String news) {
-        command.commandLine().getErr().println("synod: " + news);
     }
 }

@@ -6,11 +6,9 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PaxosProperties;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,8 +20,9 @@ public final class ClusterOption {
 
     /** The environment variable that stands for {@code --cluster}, unless an option selects a cluster. */
     public static final String VARIABLE = "SYNOD_CLUSTER";
+    /** The environment variable that stands for {@code --data}. */
+    public static final String DATA_VARIABLE = "SYNOD_DATA";
 
-    private static final String DATA_VARIABLE = "SYNOD_DATA";
     private static final String FILE = "cluster.properties";
     private static final Pattern COMMAND =
             Pattern.compile("\\./synod (rejoin|recover|repair|status|trim|members|tail)\\b");
@@ -167,29 +166,14 @@ public final class ClusterOption {
         return Path.of(Objects.requireNonNullElse(environment(DATA_VARIABLE), "data"));
     }
 
-    /** Returns the variable or the file that names a cluster where no option does; null if nothing names one. */
-    static @Nullable String implicitChoice() {
-        for (String variable : List.of(VARIABLE, DATA_VARIABLE)) {
-            if (environment(variable) != null) {
-                return variable;
-            }
-        }
-        Path here = defaultDirectory().resolve(FILE);
-        return Files.exists(here) ? here.toString() : null;
-    }
-
-    /** Returns whether a connection string is that of the local cluster, which a command takes without an option. */
-    static boolean isOfLocalCluster(String url) {
-        try {
-            return environment(VARIABLE) == null && Files.exists(defaultDirectory().resolve(FILE))
-                    && Files.readString(defaultDirectory().resolve("url")).strip().equals(url.strip());
-        } catch (IOException _) {
-            return false;
-        }
+    /** Returns whether an option, a variable or a data directory names a cluster. */
+    boolean isNamed() {
+        return data != null || isRemote() || environment(DATA_VARIABLE) != null
+                || Files.exists(defaultDirectory().resolve(FILE));
     }
 
     /** Returns the text of an environment variable; null if it is blank or not set. */
-    static @Nullable String environment(String variable) {
+    public static @Nullable String environment(String variable) {
         String text = System.getenv(variable);
         return text == null || text.isBlank() ? null : text;
     }

@@ -2,6 +2,7 @@ package io.synod.cli.remote;
 
 import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.protocol.LogId;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
@@ -14,7 +15,7 @@ import java.time.Duration;
  * @param firstInstance the first instance that the learner retains
  * @param valueBytesMax the size of the largest value that the learner passes on
  */
-public record LogExtent(long firstInstance, int valueBytesMax) {
+public record LogExtent(LogId log, long firstInstance, int valueBytesMax) {
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
 
@@ -27,7 +28,7 @@ public record LogExtent(long firstInstance, int valueBytesMax) {
             if (answer.status() != HttpURLConnection.HTTP_OK || numbers.remaining() < 4) {
                 throw new IOException(HttpStreamCalls.refusal(answer.status(), answer.body()));
             }
-            return new LogExtent(numbers.get(1), Math.toIntExact(numbers.get(3)));
+            return new LogExtent(new LogId(numbers.get(0)), numbers.get(1), Math.toIntExact(numbers.get(3)));
         } catch (IOException e) {
             throw learner.unreachable(e);
         }

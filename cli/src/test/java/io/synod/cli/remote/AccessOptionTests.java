@@ -9,35 +9,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AccessOptionTests {
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            tail          | synod://host        |
-            tail          | ' synods://host'    |
-            tail          | "synods://host"     |
-            tail          | synod:/mistyped     |
-            tail          | http://s3cret@host  | neither synod://
-            tail          | synod:8800          | neither synod://
-            tail -l 1     | synod://s3cret@host | --learner selects a node
-            submit -p 0 a | synod://host        | --proposer selects a node
-            """)
-    void theVariableCountsIfItIsMeantAsAUrlAndNoOptionSelectsANode(String line, String text, @Nullable String why) {
-        String[] arguments = line.split(" ");
-        String objection = AccessOption.whyUnused(text, null,
-                SynodCommand.commandLineFor(arguments).parseArgs(arguments).subcommand());
-
-        if (why == null) {
-            assertThat(objection).isNull();
-        } else {
-            assertThat(objection).contains(why, "default ports").doesNotContain("s3cret");
-        }
-    }
 
     @ParameterizedTest
     @Timeout(8)

@@ -65,11 +65,6 @@ public record ConnectionString(boolean usesTls, @Nullable String token, List<Pee
                 query == null ? null : Path.of(decode(query.substring("ca=".length()))));
     }
 
-    /** Returns whether a text is meant as a connection string. {@link #parse} may still find a mistake in it. */
-    public static boolean hasScheme(String text) {
-        return bare(text).matches("(?is)[\"']?synods?:/.*");
-    }
-
     private static String bare(String text) {
         return (text.startsWith("\uFEFF") ? text.substring(1) : text).strip();
     }

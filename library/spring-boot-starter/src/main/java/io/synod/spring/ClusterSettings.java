@@ -2,14 +2,17 @@ package io.synod.spring;
 
 import io.synod.Synod;
 import io.synod.SynodException;
+import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ConnectionString;
+import io.synod.cluster.property.ConfigurationException;
+import io.synod.cluster.property.PaxosProperties;
 import io.synod.cluster.property.PropertyNames;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -17,6 +20,7 @@ import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -26,7 +30,7 @@ import org.springframework.util.ClassUtils;
 record ClusterSettings(SynodProperties properties, ConnectionProperties connection, @Nullable SynodTokenSupplier tokens,
         Environment environment) {
 
-    private static final Log LOG = LogFactory.getLog(ClusterSettings.class);
+    private static final String VARIABLE = "SYNOD_URL";
     private static final String EMBEDDED = "io.synod.embedded.EmbeddedSynod";
     private static final String DEADLINE = "paxos.client.deadline";
 
@@ -45,9 +49,20 @@ record ClusterSettings(SynodProperties properties, ConnectionProperties connecti
 
     /** Connects to a cluster elsewhere. */
     Synod connect() {
-        String url = urlBeside(clusterProperty());
-        return url == null ? connectByUdp()
-                : urlSettings().connectByProperties(url, properties.tokenFile(), properties.caFile());
+        String url = connection.url();
+        String rival = clusterProperty();
+        if (url != null && rival == null) {
+            if (isUrlFromVariable()) {
+                var unused = UrlSettings.parse(VARIABLE, url);
+            }
+            return urlSettings().connectByProperties(url, properties.tokenFile(), properties.caFile());
+        }
+        if (url != null && rival != null) {
+            Path file = properties.clusterFile();
+            requireNoOtherCluster(url, rival, List.of(rival),
+                    () -> file == null ? ClusterFile.of(udpLines()) : ClusterFile.read(file, udpLines()));
+        }
+        return connectByUdp();
     }
 
     /** Returns the name of a property that describes a cluster elsewhere without a URL; null if none is set. */
@@ -63,25 +78,52 @@ record ClusterSettings(SynodProperties properties, ConnectionProperties connecti
     }
 
     /**
-     * Returns the connection string that counts; null for none. The variable may be set for other programs, so it gives
-     * way where the application's own {@code synod.url} would be a mistake.
+     * Refuses a connection string beside another setting that says where the log is. The variable may be set for other
+     * programs, so it is allowed if it names the same cluster, or if Spring ranks the setting above the environment, as
+     * it does with the command line and with the properties of a test.
      *
-     * @param rival another property that says where the log is; null for none
+     * @param deciding the properties of the other setting that name its cluster
+     * @param cluster gives the other setting's cluster; null if that cluster has no address
      */
-    private @Nullable String urlBeside(@Nullable String rival) {
-        String url = connection.url();
-        if (url == null) {
-            return null;
-        }
-        if ((rival != null || !ConnectionString.hasScheme(url)) && isUrlFromVariable()) {
-            LOG.warn("SYNOD_URL is not used, since " + (rival != null ? rival + " says where the log is"
-                    : "it begins with neither synod:// nor synods://"));
-            return null;
-        }
-        if (rival != null) {
+    private void requireNoOtherCluster(String url, String rival, List<String> deciding,
+            Supplier<@Nullable ClusterFile> cluster) {
+        if (!isUrlFromVariable()) {
             throw new SynodException("synod.url and " + rival + " each say where the log is; set only one of the two");
         }
-        return url;
+        if (outranksVariable(deciding)) {
+            return;
+        }
+        ConnectionString parsed = UrlSettings.parse(VARIABLE, url);
+        ClusterFile other;
+        try {
+            other = cluster.get();
+        } catch (ConfigurationException e) {
+            throw new SynodException(rival + ": " + e.getMessage(), e);
+        }
+        if (other == null || !other.sharesAHostWith(parsed)) {
+            throw new SynodException(VARIABLE + " names " + parsed + ", but " + rival + " names a cluster that has none"
+                    + " of those addresses. Remove " + rival + " to use the URL, or else unset " + VARIABLE
+                    + " or give the application --synod.url=");
+        }
+    }
+
+    private boolean outranksVariable(List<String> names) {
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource) {
+                return false;
+            }
+            if (names.stream().map(ConfigurationPropertyName::of).anyMatch(name -> isSetIn(source, name))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** An empty value and {@code false} take a setting back, so they choose no cluster. */
+    private static boolean isSetIn(ConfigurationPropertySource source, ConfigurationPropertyName name) {
+        ConfigurationProperty property = source.getConfigurationProperty(name);
+        return property == null ? source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT
+                : !property.getValue().toString().strip().matches("(?i)|false");
     }
 
     /** Returns whether only the process's environment has the URL. Otherwise the application has asked for one. */
@@ -117,8 +159,7 @@ record ClusterSettings(SynodProperties properties, ConnectionProperties connecti
         if (tokens != null) {
             throw new SynodException("the bean SynodTokenSupplier works only with synod.url, which is not set");
         }
-        Map<String, String> lines = properties.clusterFile() == null ? paxosProperties() : new LinkedHashMap<>();
-        properties.http().forEach((node, address) -> lines.put("synod.http." + node, address));
+        Map<String, String> lines = udpLines();
         if (properties.tokenFile() != null) {
             lines.put("synod.token-file", properties.tokenFile().toAbsolutePath().toString());
         }
@@ -134,9 +175,21 @@ record ClusterSettings(SynodProperties properties, ConnectionProperties connecti
         return connectByUdp(properties.clusterFile(), lines);
     }
 
+    private Map<String, String> udpLines() {
+        Map<String, String> lines = properties.clusterFile() == null ? paxosProperties() : new LinkedHashMap<>();
+        properties.http().forEach((node, address) -> lines.put("synod.http." + node, address));
+        return lines;
+    }
+
     /** Starts a replica in this process. */
     Synod embed(SynodEmbeddedProperties embedded, @Nullable SslBundles bundles) {
-        var unused = urlBeside("synod.embedded.*");
+        String url = connection.url();
+        if (url != null) {
+            requireNoOtherCluster(url, "synod.embedded.*",
+                    List.of("synod.embedded.in-memory", "synod.embedded.directory", "synod.embedded.members"),
+                    () -> embedded.members().isEmpty() ? null : ClusterFile.of(
+                            Map.of(PaxosProperties.REPLICAS.name(), String.join(",", embedded.members()))));
+        }
         if (properties.clusterFile() != null || !properties.http().isEmpty() || properties.caFile() != null) {
             throw new SynodException("synod.embedded.* starts a replica in this process, while synod.cluster-file,"
                     + " synod.http and synod.ca-file describe a cluster elsewhere; set only one of the two");

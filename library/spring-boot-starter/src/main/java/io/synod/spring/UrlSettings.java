@@ -38,7 +38,7 @@ final class UrlSettings {
                 tokenFile == null ? withSupplier() : withFile(tokenFile));
     }
 
-    private static ConnectionString parse(String source, String url) {
+    static ConnectionString parse(String source, String url) {
         try {
             return ConnectionString.parse(url);
         } catch (IllegalArgumentException e) {

@@ -12,6 +12,7 @@ import io.synod.Synod;
 import io.synod.SynodException;
 import io.synod.cluster.key.HttpToken;
 import io.synod.embedded.EmbeddedSynod;
+import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,10 +20,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +41,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.integration.channel.QueueChannel;
@@ -183,21 +188,53 @@ class UrlConfigurationTests {
                 .run(UrlConfigurationTests::append);
     }
 
-    private ApplicationContextRunner withVariable(String url) {
+    /** @param defaults are ranked below the environment, as those of {@code application.properties} are */
+    private ApplicationContextRunner withVariable(String url, String... defaults) {
         String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
-        return runner.withInitializer(context -> context.getEnvironment().getPropertySources().replace(name,
-                new SystemEnvironmentPropertySource(name, Map.of("SYNOD_URL", url))));
+        Map<String, Object> ofFile = new HashMap<>();
+        Stream.of(defaults).map(line -> line.split("=", 2)).forEach(pair -> ofFile.put(pair[0], pair[1]));
+        return runner.withInitializer(context -> {
+            MutablePropertySources sources = context.getEnvironment().getPropertySources();
+            sources.replace(name, new SystemEnvironmentPropertySource(name, Map.of("SYNOD_URL", url)));
+            sources.addLast(new MapPropertySource("application", ofFile));
+        });
     }
 
     @Test
-    void theVariableCountsOnlyIfItIsAConnectionStringAndNothingElseNamesACluster() {
+    void theVariableMustBeAConnectionString() {
         withVariable(url(FULL)).run(UrlConfigurationTests::append);
+        assertRefused(withVariable("http://" + FULL + "@" + host), "SYNOD_URL: the connection string has another form");
+        assertRefused(withVariable(FULL, "synod.embedded.in-memory=true"), "SYNOD_URL: the connection string");
+        assertRefused(withVariable(url(FULL) + "?a=b"), "has a parameter");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"synod.embedded.in-memory=true", "synod.embedded.members=127.0.0.1:1",
+            "paxos.cluster.replicas=127.0.0.1:1", "synod.http.replica-0=127.0.0.1:1"})
+    void theVariableBesideAnotherClusterStopsTheStart(String property) {
+        assertRefused(withVariable(url(FULL), property), "SYNOD_URL names synod://" + host + ", but ");
+    }
+
+    @Test
+    void theVariableMayNameTheClusterOfTheFile() throws IOException {
+        int port = PeerAddress.parse(host).port();
+        String lines = "synod.token-file=member.token\npaxos.cluster.replicas=127.0.0.1:";
+        withVariable("synod://localhost:" + port, "synod.cluster-file=" + write("same", lines + (port - 1_000)))
+                .run(UrlConfigurationTests::append);
+        assertRefused(withVariable(url(FULL), "synod.cluster-file=" + write("other", lines + 1)),
+                "but synod.cluster-file names");
+    }
+
+    @Test
+    void theCommandLineOrATestDecidesAgainstTheVariable() {
         ApplicationContextRunner denied = withVariable(url(SECRET));
         denied.withPropertyValues("synod.embedded.in-memory=true").run(UrlConfigurationTests::append);
+        withVariable(url(SECRET), "synod.embedded.in-memory=true").withPropertyValues("synod.url=")
+                .run(UrlConfigurationTests::append);
         assertRefused(denied.withPropertyValues("synod.cluster-file=missing.properties"), "missing.properties");
         assertRefused(denied.withPropertyValues("synod.cluster-file=a", "synod.url=${SYNOD_URL}"), "set only one");
-        assertRefused(withVariable("http://" + host), "no cluster is configured");
-        assertRefused(withVariable(url(FULL) + "?a=b"), "has a parameter");
+        assertRefused(withVariable(url(SECRET), "synod.embedded.directory=a")
+                .withPropertyValues("synod.embedded.in-memory=false"), "SYNOD_URL names");
     }
 
     @Test

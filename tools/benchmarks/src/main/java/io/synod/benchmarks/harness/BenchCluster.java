@@ -38,7 +38,8 @@ public final class BenchCluster {
         this.portOffset = portOffset;
         this.upOptions = upOptions;
         this.environment = new HashMap<>(environment);
-        this.environment.putAll(Map.of("SYNOD_BUILD", "skip", "SYNOD_DATA", data.toString()));
+        this.environment.putAll(
+                Map.of("SYNOD_BUILD", "skip", "SYNOD_DATA", data.toString(), "SYNOD_URL", "", "SYNOD_CLUSTER", ""));
     }
 
     void up() throws IOException, InterruptedException {

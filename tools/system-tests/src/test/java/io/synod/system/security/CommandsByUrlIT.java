@@ -2,6 +2,7 @@ package io.synod.system.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.synod.lock.Locks;
 import io.synod.system.support.Await;
 import io.synod.system.support.ProcessCluster;
@@ -11,7 +12,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 
 /** The commands of developers work from an empty folder, with only the connection string of a protected cluster. */
 @Tag(Tags.SECURITY)
@@ -216,7 +220,7 @@ class CommandsByUrlIT {
     }
 
     @Test
-    void theVariableComesAfterEveryOtherWayToNameACluster(@TempDir Path empty) {
+    void theVariableServesAloneOrBesideTheSameCluster(@TempDir Path empty) {
         Map<String, String> inParts = Map.of("SYNOD_URL", "synods://127.0.0.1:" + cluster.httpPort("replica-0"),
                 "SYNOD_TOKEN_FILE", folder + "/viewer.token", "SYNOD_CA_FILE", home + "/data/keys/http/ca.pem");
         for (Map<String, String> variables : List.of(Map.of("SYNOD_URL", url, "SYNOD_TOKEN_FILE", "none"), inParts)) {
@@ -224,14 +228,48 @@ class CommandsByUrlIT {
                     .isEqualTo("synod: using " + inParts.get("SYNOD_URL") + " from SYNOD_URL\n");
         }
         Synod beside = new Synod(home, Map.of("SYNOD_URL", "wrong"));
-        assertThat(beside.run("erasures").requireOk().err()).contains("not used, since data/cluster.properties");
+        assertFails(beside.run("erasures"), 2, "SYNOD_URL: the connection string has another form");
         assertThat(beside.run("erasures", "--data", "data").requireOk().err()).isEmpty();
         assertThat(beside.run("erasures", "--url", url).requireOk().err()).isEmpty();
-        assertThat(beside.run("members").requireOk().err()).contains("members needs the cluster file");
-        Map.of("SYNOD_DATA", home + "/data", "SYNOD_CLUSTER", home + "/data/cluster.properties")
-                .forEach((name, path) -> assertThat(
-                        new Synod(empty, Map.of("SYNOD_URL", "wrong", name, path)).run("erasures").requireOk().err())
-                        .contains("not used, since " + name));
+        assertThat(new Synod(home, Map.of("SYNOD_URL", url)).run("members").requireOk().err()).isEmpty();
+        assertFails(new Synod(empty, Map.of("SYNOD_URL", url)).run("members"), 2, "members takes no connection string");
+    }
+
+    @Test
+    void aUrlWithOtherAddressesIsComparedByItsLog(@TempDir Path empty) throws IOException {
+        String keys = "synod.token-file=" + folder + "/viewer.token\n";
+        Path same = Files.writeString(empty.resolve("same"), keys + "synod.ca-file=" + home
+                + "/data/keys/http/ca.pem\npaxos.cluster.replicas=127.0.0.1:" + cluster.udpPort("replica-0"));
+        String ofClients = url.replace(":" + cluster.httpPort("replica-0"), ":" + cluster.httpPort("client-0"));
+        new Synod(empty, Map.of("SYNOD_URL", ofClients, "SYNOD_CLUSTER", same.toString())).run("erasures").requireOk();
+
+        HttpServer other = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
+            boolean isExtent = exchange.getRequestURI().getPath().equals("/peer/extent");
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody()
+                    .write(isExtent ? ByteBuffer.allocate(32).putLong(7).array() : new byte[] {'{', '}'});
+            exchange.close();
+        });
+        other.start();
+        try {
+            Path file = Files.writeString(empty.resolve("other"),
+                    keys + "paxos.cluster.replicas=127.0.0.1:" + (other.getAddress().getPort() - 1_000));
+            assertFails(new Synod(empty, Map.of("SYNOD_URL", url, "SYNOD_CLUSTER", file.toString())).run("submit", "a"),
+                    2, "They are different clusters");
+        } finally {
+            other.stop(0);
+        }
+    }
+
+    @Test
+    void aCopyOfTheDataDirectoryDoesNotReachTheOriginal(@TempDir Path copy) throws IOException {
+        for (String name : List.of("cluster.properties", "run", "keys")) {
+            FileSystemUtils.copyRecursively(home.resolve("data").resolve(name), copy.resolve(name));
+        }
+        long pid = cluster.pid("replica-0");
+        assertThat(developer.run("stop", "--data", copy.toString()).requireOk().out()).contains("nothing to stop");
+        assertFails(developer.run("erase", "all", "--yes", "--data", copy.toString()), 5, "(process " + pid + ")");
+        assertThat(cluster.pid("replica-0")).isEqualTo(pid);
     }
 
     private void assertFails(Synod.Result result, int status, String cause) {

@@ -158,7 +158,7 @@ public final class Synod {
                 .redirectInput(input)
                 .redirectOutput(out.toFile()).redirectError(err.toFile());
         builder.environment().put("SYNOD_BUILD", "skip");
-        builder.environment().remove("SYNOD_DATA");
+        builder.environment().keySet().removeAll(List.of("SYNOD_DATA", "SYNOD_CLUSTER", "SYNOD_URL"));
         builder.environment().putAll(environment);
         if (quickStart) {
             builder.environment().merge("SYNOD_JAVA_OPTS", QUICK_START, (given, quick) -> quick + " " + given);
