@@ -39,10 +39,12 @@ public record NodeDescriptor(
      * @param startDamage the damage that a scrub could not repair and the next start would meet; otherwise null
      * @param sickness null if the node has none, and before 0.7.0
      * @param well whether the cluster can count on the node, and it has not even a symptom; false before 0.7.0
+     * @param clockMillis what the node's wall clock shows, in milliseconds since 1970; 0 before 0.8.0
      */
     public record NodeInfo(String role, int id, String name, String incarnation, @Nullable LevelRange levels,
             @Nullable String jwtProblem, @Nullable Long acceptorSyncAgeMillis, @Nullable Long learnerSyncAgeMillis,
-            long leaseMillis, @Nullable String startDamage, @Nullable Sickness sickness, boolean well) {}
+            long leaseMillis, @Nullable String startDamage, @Nullable Sickness sickness, boolean well,
+            long clockMillis) {}
 
     /** The protocol levels that a node speaks. A later version may speak levels that {@link Levels} refuses. */
     public record LevelRange(int lowest, int highest) {}

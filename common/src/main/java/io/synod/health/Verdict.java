@@ -51,7 +51,18 @@ public record Verdict(Level level, String title, String text) {
         String text = worst.level == Level.BAD ? worst.text : withSick(worst.text, now);
         // Every erasure is incomplete for a while, so that alone is no problem. What holds it up has its own verdict.
         String erasure = now.incompleteErasure();
-        return new Verdict(worst.level, worst.title, erasure.isEmpty() ? text : text + " " + erasure + ".");
+        return withClocks(new Verdict(worst.level, worst.title, erasure.isEmpty() ? text : text + " " + erasure + "."),
+                now);
+    }
+
+    /** Adds the wrong clocks, which another problem must not hide. */
+    private static Verdict withClocks(Verdict worst, ClusterReport now) {
+        String clocks = ClockHealth.wrong(now);
+        if (clocks.isEmpty()) {
+            return worst;
+        }
+        return worst.level == Level.GOOD ? new Verdict(Level.WARN, "A clock is wrong.", clocks + " " + worst.text)
+                : new Verdict(worst.level, worst.title, worst.text + " " + clocks);
     }
 
     /** Adds the sick members that a worse problem has left unnamed, and what to do about a sick leader. */

@@ -738,7 +738,8 @@ public class Proposer implements Role {
                 queue.bytes(),
                 stats(),
                 AcceptorPeers.of(present.layout().acceptorNodes(), election, pipeline, nowNanos),
-                memberships == null || !memberships.leaveOut(settings.layout().proposer(settings.id())));
+                memberships == null || !memberships.leaveOut(settings.layout().proposer(settings.id())),
+                clock.confirmedMillis(nowNanos));
     }
 
     private ProposerStats stats() {

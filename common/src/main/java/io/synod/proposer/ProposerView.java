@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param counters its event counters
  * @param acceptors the proposer's view of each acceptor, by id
  * @param member whether the proposer is a member. A proposer that was removed, or is not added yet, never campaigns
+ * @param timeMillis the log's time in milliseconds since 1970; 0 unless the proposer knows that time and hears the
+ *     clocks of a majority of the acceptors, and before 0.8.0
  */
 public record ProposerView(
         int id,
@@ -49,7 +51,8 @@ public record ProposerView(
         long queuedBytes,
         ProposerStats counters,
         List<AcceptorPeer> acceptors,
-        boolean member) {
+        boolean member,
+        long timeMillis) {
 
     public ProposerView {
         acceptors = List.copyOf(acceptors);

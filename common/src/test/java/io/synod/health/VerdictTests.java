@@ -84,6 +84,24 @@ class VerdictTests {
         expect(WARN, "Working, not complete. acceptor-2 is not heard by the leader.", true, false);
     }
 
+    @Test
+    void aClockThatIsFarFromTheLogsTimeIsNamedAlsoBesideAnotherProblem() {
+        long time = 1_000_000_000_000L;
+        setNode("acceptor-0", "clockMillis", String.valueOf(time + 365 * 86_400_000L));
+        setNode("acceptor-1", "clockMillis", String.valueOf(time + 30_000));
+        setNode("learner-1", "clockMillis", String.valueOf(time - 300_000));
+        // No proposer tells the time, as in version 0.7.0.
+        expect(GOOD, HEALTHY, true, true);
+
+        set("proposer-1", "timeMillis", time);
+        String clocks = "The clock of acceptor-0 is 365 days ahead; the clock of learner-1 is 5 minutes behind. A"
+                + " majority of the acceptors' clocks sets the log's time, so correct each wrong clock before another"
+                + " goes wrong.";
+        expect(WARN, "A clock is wrong. " + clocks + " proposer-0 leads, 3 of 3 acceptors vote.", true, true);
+        setNode("acceptor-0", "sickness/text", "hears no leader");
+        expect(WARN, "Working, not complete. acceptor-0 hears no leader. " + clocks, true, false);
+    }
+
     private void setNode(String service, String field, String value) {
         views.computeIfAbsent(service, _ -> new HashMap<>()).put("/node/" + field, value);
     }

@@ -54,6 +54,8 @@ public final class LogClock {
     private boolean isKnown;
     private long ownOffsetMillis;
     private long awaitedUntilNanos = MonotonicTime.NEVER;
+    /** When the log's time was last compared with the readings of a majority. */
+    private long confirmedNanos = MonotonicTime.NEVER;
 
     public LogClock() {
         Arrays.fill(takenNanos, MonotonicTime.NEVER);
@@ -91,6 +93,7 @@ public final class LogClock {
         if (count < majority) {
             return;
         }
+        confirmedNanos = nowNanos;
         Arrays.sort(heard, 0, count);
         long atLeast = heard[count - majority];
         long atMost = heard[majority - 1];
@@ -116,6 +119,15 @@ public final class LogClock {
      */
     long millis(long nowNanos) {
         return isKnown ? Math.max(1, ownOffsetMillis + Math.floorDiv(nowNanos, NANOS_A_MILLI))
+                : LogEntry.Timestamp.NONE;
+    }
+
+    /**
+     * Returns the log's time in milliseconds since 1970 while a majority of the acceptors send readings, and otherwise
+     * {@link LogEntry.Timestamp#NONE}. A proposer that is cut off would not hear that the time was corrected.
+     */
+    public long confirmedMillis(long nowNanos) {
+        return MonotonicTime.within(confirmedNanos, nowNanos, READING_NANOS) ? millis(nowNanos)
                 : LogEntry.Timestamp.NONE;
     }
 }

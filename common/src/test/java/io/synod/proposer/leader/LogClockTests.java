@@ -50,6 +50,17 @@ class LogClockTests {
     }
 
     @Test
+    void theTimeIsConfirmedOnlyWhileAMajorityIsHeard() {
+        errorAfter(YEAR, 0, SILENT);
+        assertThat(clock.confirmedMillis(nanos())).isZero();
+        errorAfter(YEAR, 0, 0);
+        errorAfter(YEAR, 0, SILENT);
+        assertThat(clock.confirmedMillis(nanos())).isEqualTo(TRUE_MILLIS + nowMillis);
+        errorAfter(YEAR, SILENT, SILENT);
+        assertThat(clock.confirmedMillis(nanos())).isZero();
+    }
+
+    @Test
     void theTimeReturnsWhenWrongClocksAreCorrected() {
         assertThat(errorAfter(YEAR, YEAR, 0)).isEqualTo(YEAR);
         assertThat(errorAfter(YEAR, 0, 0)).isZero();

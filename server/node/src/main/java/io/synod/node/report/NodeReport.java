@@ -97,7 +97,8 @@ public final class NodeReport {
                 verifier == null ? null : verifier.outage(), server.syncAgeMillis(RoleType.ACCEPTOR),
                 server.syncAgeMillis(RoleType.LEARNER), description.timing().learnerLease().toMillis(),
                 server.scrub().damage(), server.health().sickness(), server.health().hasNoSymptom()
-                        && server.views().shortcomings().isEmpty() && (verifier == null || verifier.outage() == null));
+                        && server.views().shortcomings().isEmpty() && (verifier == null || verifier.outage() == null),
+                System.currentTimeMillis());
     }
 
     private ClusterInfo clusterInfo(NodeViews.@Nullable Views current) {
