@@ -1,6 +1,7 @@
 package io.synod.retention;
 
 import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.role.Deterministic;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -44,10 +45,20 @@ public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
     /**
      * A place where the log can be cut.
      *
-     * @param timeMillis when the log up to the mark had been handed over, in milliseconds since 1970
+     * @param timeMillis the log's time when the log up to the mark had been handed over, in milliseconds since 1970, or
+     *     {@link #UNDATED}. Versions before 0.8.0 have stored their wall clock's time
      * @param bytes how many bytes were handed over up to the mark, since the store was formed
      */
-    public record Mark(long timeMillis, long bytes) {}
+    public record Mark(long timeMillis, long bytes) {
+
+        /** The time of a mark whose age is unknown. It never gets too old, and goes with a later mark that does. */
+        public static final long UNDATED = Long.MAX_VALUE;
+
+        /** Returns the time for a mark, given a time of the log that may be {@link LogEntry.Timestamp#NONE}. */
+        public static long timeOf(long logMillis) {
+            return logMillis == LogEntry.Timestamp.NONE ? UNDATED : logMillis;
+        }
+    }
 
     /**
      * Returns the mark up to which the log is dropped: the lowest mark that leaves the log within its limits, or the
@@ -56,6 +67,7 @@ public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
      * @param marks the marks by instance; the first mark is where the log is cut now
      * @param last the last instance kept
      * @param bytes the bytes handed over up to the last instance, plus the bytes that are kept beside the log
+     * @param nowMillis the log's time; nothing is too old if it is {@link LogEntry.Timestamp#NONE}
      * @return the mark's instance, which is the first mark's instance if nothing is dropped
      */
     public long cut(NavigableMap<Long, Mark> marks, long last, long bytes, long nowMillis) {

@@ -27,7 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a member's {@link MemberHealth}, and finds out whether another member would serve better. Thread-safe. */
+/**
+ * Runs a member's {@link MemberHealth}, and finds out whether another member would serve better. Each look at the roles
+ * also passes the proposer's time to the node's clock. Thread-safe.
+ */
 public final class HealthWatch {
 
     private static final Logger log = Logger.of(HealthWatch.class);
@@ -78,6 +81,10 @@ public final class HealthWatch {
             var roles = new MemberHealth.Views(views.of(RoleType.ACCEPTOR, AcceptorView.class),
                     views.of(RoleType.PROPOSER, ProposerView.class), views.of(RoleType.LEARNER, LearnerView.class),
                     views.takenNanos());
+            ProposerView proposer = roles.proposer();
+            if (proposer != null) {
+                node.clock().onAgreed(proposer.timeMillis(), views.takenNanos());
+            }
             long syncAgeMillis = Stream.of(RoleType.values()).map(node::syncAgeMillis).filter(Objects::nonNull)
                     .reduce(0L, Math::max);
             // After a pause of the whole process, a fresh view is the first sign that the loop runs again.

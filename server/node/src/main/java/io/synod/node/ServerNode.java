@@ -22,6 +22,7 @@ import io.synod.node.learner.LearnerHost;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.newlog.EndedLogNotes;
 import io.synod.node.newlog.NewLogs;
+import io.synod.node.part.ClusterClock;
 import io.synod.node.part.HttpTokens;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
@@ -42,6 +43,7 @@ import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.runtime.storage.MemoryStorage;
 import io.synod.runtime.storage.StorageEngine;
+import io.synod.runtime.thread.Scheduler;
 import io.synod.runtime.thread.Threads;
 import io.synod.runtime.transport.Transport;
 import io.synod.storage.CommitTimes;
@@ -89,6 +91,7 @@ public final class ServerNode implements AutoCloseable {
     private final List<RolePart> parts = new ArrayList<>();
     private final Map<RoleType, DiskProbe> disks = new EnumMap<>(RoleType.class);
     private final NodeViews views;
+    private final ClusterClock clock;
     private final HealthWatch health;
     private final Sharing sharing;
     private final DropLog dropLog;
@@ -162,6 +165,7 @@ public final class ServerNode implements AutoCloseable {
             disks.put(RoleType.LEARNER, new DiskProbe(description.learnerDirectory()));
         }
         this.views = new NodeViews(loop, node, probes);
+        this.clock = learnerPart == null ? new ClusterClock(Scheduler.SYSTEM) : learnerPart.log().clock();
         this.health = new HealthWatch(this, calls);
         this.sharing = newSharing(core, learnerPart, calls);
         this.dropLog = new DropLog(node, transport.endpoint());
@@ -412,6 +416,11 @@ public final class ServerNode implements AutoCloseable {
     /** Returns a new object that takes this node into a new log. */
     public NewLogs newLogs() {
         return new NewLogs(core, core.description().has(RoleType.LEARNER) ? learner().copies() : null);
+    }
+
+    /** Returns what this node knows of the log's time. */
+    public ClusterClock clock() {
+        return clock;
     }
 
     public HealthWatch health() {

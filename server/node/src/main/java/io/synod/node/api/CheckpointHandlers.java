@@ -50,6 +50,8 @@ public record CheckpointHandlers(CheckpointCalls calls) {
         Exchange exchange = request.exchange();
         exchange.setHeader("ETag", CheckpointCalls.tag(checkpoint));
         exchange.setHeader("Last-Modified", HttpDates.format(checkpoint.timeMillis()));
+        // Clients take the difference of the two dates for the checkpoint's age, so both must come from one clock.
+        exchange.setHeader("Date", HttpDates.format(calls.presentMillis()));
         if (!isWanted) {
             request.empty(HttpURLConnection.HTTP_NOT_MODIFIED);
             return;

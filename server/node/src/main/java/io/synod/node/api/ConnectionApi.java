@@ -71,7 +71,7 @@ public final class ConnectionApi {
         try {
             Checkpoint newest = learner.checkpointToBeginAt(name);
             return newest == null ? longs(0, 0)
-                    : longs(newest.instance(), learner.scheduler().currentTimeMillis() - newest.timeMillis());
+                    : longs(newest.instance(), learner.log().clock().presentMillis() - newest.timeMillis());
         } catch (IOException e) {
             String doubt = String.valueOf(e.getMessage());
             if (name.startsWith(ObjectLayout.SKIPS)) {

@@ -155,7 +155,7 @@ public final class Connections implements AutoCloseable {
         DeliveredLog log = node.learner().log();
         return new LearnerHeartbeat(log.hasFormerName() ? LogId.UNKNOWN : log.logId(), node.core().description().id(),
                 node.core().node().memberships().newest().layout().learnerIds().count(),
-                trouble(log, notice), System.currentTimeMillis());
+                trouble(log, notice), log.clock().presentMillis());
     }
 
     private String trouble(DeliveredLog log, SicknessNotice notice) {

@@ -44,7 +44,7 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
         StoreCopies copies =
                 new StoreCopies(configuration.directory(), configuration.freeBytesMin(), platform.scheduler());
         if (!configuration.isDurable()) {
-            LearnerStore store = new MemoryLearnerStore(fresh);
+            LearnerStore store = new MemoryLearnerStore(fresh, platform.scheduler());
             closeLater.accept(store::close);
             return new LearnerStorage(configuration, platform, store, store.recover(), commitTimes, null, copies);
         }

@@ -24,6 +24,7 @@ import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.report.NodeReport;
 import io.synod.udp.address.PeerAddress;
 import java.net.URI;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +46,10 @@ public class CallsConfiguration {
     /** The declared type is the interface, so that Spring loads no class of Nimbus unless an issuer is configured. */
     @Bean
     @Nullable
-    TokenVerifier jwtVerifier(PropertyValues properties) {
+    TokenVerifier jwtVerifier(PropertyValues properties, ServerNode node) {
         JwtSettings settings = JwtSettings.of(properties);
-        return settings == null ? null : new JwtVerifier(settings);
+        return settings == null ? null
+                : new JwtVerifier(settings, () -> Instant.ofEpochMilli(node.clock().presentMillis()));
     }
 
     @Bean

@@ -79,9 +79,13 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
         }
     });
 
-    /** Begins to fetch the provider's keys, and does not wait for them. */
-    public JwtVerifier(JwtSettings settings) {
-        this(settings, new ProviderKeys(settings, ProviderKeys.Timing.USUAL), InstantSource.system());
+    /**
+     * Begins to fetch the provider's keys, and does not wait for them.
+     *
+     * @param clock has the time by which tokens expire. It must not wait
+     */
+    public JwtVerifier(JwtSettings settings, InstantSource clock) {
+        this(settings, new ProviderKeys(settings, ProviderKeys.Timing.USUAL), clock);
     }
 
     JwtVerifier(JwtSettings settings, ProviderKeys keys, InstantSource clock) {

@@ -50,6 +50,7 @@ public final class SimulatedScheduler implements Scheduler {
     private @Nullable RunFailure failure;
     /** How far {@link #runToEnd} has put the clock ahead. */
     private long skippedNanos;
+    private long wallErrorMillis;
 
     public SimulatedScheduler(EventQueue events, Life life, SeededRandom random, Trace trace) {
         this.events = events;
@@ -72,7 +73,12 @@ public final class SimulatedScheduler implements Scheduler {
 
     @Override
     public long currentTimeMillis() {
-        return events.wallMillis();
+        return events.wallMillis() + wallErrorMillis;
+    }
+
+    /** Puts the wall clock ahead of the true time, or behind it if the error is negative. */
+    public void putWallClockOff(long errorMillis) {
+        wallErrorMillis = errorMillis;
     }
 
     @Override

@@ -209,7 +209,7 @@ final class SocketExchange implements Exchange {
 
     private OutputStream writeHead(int newStatus) throws IOException {
         status = newStatus;
-        headers.put("Date", HttpDates.format(System.currentTimeMillis()));
+        headers.putIfAbsent("Date", HttpDates.format(System.currentTimeMillis()));
         StringBuilder text = new StringBuilder("HTTP/1.1 " + newStatus + " \r\n");
         headers.forEach((name, value) -> text.append(name).append(": ").append(value).append("\r\n"));
         write(text + "\r\n");

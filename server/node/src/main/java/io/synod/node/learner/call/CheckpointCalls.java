@@ -68,6 +68,11 @@ public final class CheckpointCalls {
         this.store = store;
     }
 
+    /** Returns the present by the clock that dates the checkpoints, in milliseconds since 1970. */
+    public long presentMillis() {
+        return log.clock().presentMillis();
+    }
+
     /** Reads the instance that a path names. */
     public static long instance(String named) {
         try {

@@ -154,7 +154,7 @@ public record Consumers(Learner learner, Loop loop, DeliveredLog log, StreamInde
         double used = position.instance() < log.first() ? 0 : Math.max((double) instances / limits.instancesMax(),
                 distance == null ? 0 : (double) distance.bytes() / limits.bytesMax());
         if (millis != 0 && millis != Long.MAX_VALUE && (distance == null || distance.values() > 0)) {
-            used = Math.max(used, (double) (scheduler.currentTimeMillis() - millis) / limits.ageMillisMax());
+            used = Math.max(used, (double) (log.clock().presentMillis() - millis) / limits.ageMillisMax());
         }
         return new ConsumerStatus(consumer.name(), position.toString(), movedAt,
                 instances, distance == null ? null : distance.values(), retained, retained ? Math.min(1, used) : 1,

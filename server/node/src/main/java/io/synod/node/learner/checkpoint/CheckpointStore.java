@@ -68,7 +68,7 @@ public final class CheckpointStore {
     private final LongSupplier delivered;
     private final IntSupplier level;
     private final CheckpointDrafts drafts;
-    private final LongSupplier wallMillis;
+    private final LongSupplier presentMillis;
     private volatile CheckpointCatalog<Checkpoint> catalog;
     private volatile CheckpointNotes notes;
 
@@ -87,19 +87,19 @@ public final class CheckpointStore {
      * @param level the cluster's protocol level. Once it has erasures, the values of streams that wait for their turn
      *     are erased in the state of each new checkpoint (rule E3). A checkpoint needs only their places
      * @param room how many bytes may still be written to the disk
-     * @param wallMillis the time in milliseconds since 1970
+     * @param presentMillis the time in milliseconds since 1970, on which the learners should agree (rule C4)
      * @param continuation the parts of former logs that this log takes over, within which checkpoints stay valid; null
      *     if there are none
      * @throws StoreUnusableException if the directory cannot be used
      */
     public CheckpointStore(Path directory, int kept, Supplier<LogId> logId, LongSupplier delivered, IntSupplier level,
-            LongSupplier room, LongSupplier wallMillis, @Nullable Continuation continuation) {
+            LongSupplier room, LongSupplier presentMillis, @Nullable Continuation continuation) {
         this.directory = directory;
         this.logId = logId;
         this.delivered = delivered;
         this.level = level;
         this.drafts = new CheckpointDrafts(directory, room);
-        this.wallMillis = wallMillis;
+        this.presentMillis = presentMillis;
         List<Entry<Checkpoint>> found = new ArrayList<>();
         try {
             StoreFiles.createDirectories(directory);
@@ -265,7 +265,7 @@ public final class CheckpointStore {
         LearnerSnapshot reduced = level.getAsInt() >= Levels.BOUND ? reduce(name, state) : null;
         LearnerSnapshot kept = reduced == null ? state : reduced;
         long time = isCopy && timeMillis > 0 ? timeMillis
-                : Math.max(wallMillis.getAsLong(), notes.lastDeletionMillis(name) + 1);
+                : Math.max(presentMillis.getAsLong(), notes.lastDeletionMillis(name) + 1);
         try (Draft draft = drafts.begin(kept.length())) {
             Checkpoint stored = write(draft, name, kept, time, in);
             synchronized (this) {
@@ -376,7 +376,8 @@ public final class CheckpointStore {
         Checkpoint deleted = at(name, instance);
         long firstCopy = deleted == null || notes.isCopy(deleted) ? instance
                 : 1 + of(name).mapToLong(Checkpoint::instance).filter(kept -> kept < instance).max().orElse(0);
-        delete(List.of(new CheckpointDeletion(name, instance, firstCopy, Math.max(wallMillis.getAsLong(), latest))));
+        long time = Math.max(presentMillis.getAsLong(), latest);
+        delete(List.of(new CheckpointDeletion(name, instance, firstCopy, time)));
     }
 
     /** Notes deletions, and deletes the checkpoints that they reach. */

@@ -6,6 +6,7 @@ import io.synod.node.learner.index.LogFollower.Kind;
 import io.synod.node.learner.index.LogFollower.Step;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.record.Timestamps;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Digest;
 import io.synod.protocol.SessionLimits;
@@ -44,7 +45,6 @@ public final class KeyIndex implements AutoCloseable {
     private final DeliveredLog log;
     private final StreamIndex streams;
     private final long windowMillis;
-    private final Scheduler scheduler;
     private final LogFollower<KeyTable> follower;
     private volatile long keylessThrough;
 
@@ -54,14 +54,13 @@ public final class KeyIndex implements AutoCloseable {
 
     /**
      * @param data the learner's data directory
-     * @param window for how long a key is kept at least
+     * @param window for how long a key is kept at least, by the log's time (rule C3)
      */
     public KeyIndex(DeliveredLog log, StreamIndex streams, Path data, IndexEngine.Opener engine, Duration window,
             Scheduler scheduler) {
         this.log = log;
         this.streams = streams;
         this.windowMillis = window.toMillis();
-        this.scheduler = scheduler;
         this.follower = new LogFollower<>(new Kind<>("index of idempotency keys", REST, RETRY, this::open, this::step),
                 log, data.resolve(DIRECTORY), engine, scheduler);
     }
@@ -181,18 +180,31 @@ public final class KeyIndex implements AutoCloseable {
     private KeyTable open(IndexEngine engine) throws IOException {
         isAnnounced = false;
         long retained = log.first();
+        long logMillis = log.clock().logMillis();
         long first;
         try {
-            first = log.times().find(scheduler.currentTimeMillis() - windowMillis).first();
+            first = logMillis == LogEntry.Timestamp.NONE ? retained
+                    : log.times().find(logMillis - windowMillis).first();
         } catch (RecordDamagedException e) {
             first = e.hole().first();
         }
-        return new KeyTable(engine, log.logId(), Math.max(first, keylessThrough + 1),
+        KeyTable table = new KeyTable(engine, log.logId(), Math.max(first, keylessThrough + 1),
                 first <= retained && keylessThrough < retained);
+        table.date(this::timestampFrom);
+        return table;
+    }
+
+    private long timestampFrom(long instance) {
+        try {
+            return Timestamps.from(instance, log::unmasked);
+        } catch (ProblemException e) {
+            // The store cannot open a file for now.
+            return LogEntry.Timestamp.NONE;
+        }
     }
 
     private boolean follow(KeyTable now) throws IOException {
-        now.turnOver(scheduler.currentTimeMillis(), windowMillis, log.first());
+        now.turnOver(timestampFrom(now.next()), windowMillis, log.first());
         long from = now.next();
         long next = from;
         long bytes = 0;

@@ -11,6 +11,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.retention.Retention.Mark;
 import io.synod.role.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +52,12 @@ final class KeyTable {
      */
     record Place(long instance, int index, long entryInstance, int ordinal, long uses) {}
 
-    /** Keys are dropped by whole segments. */
+    /**
+     * Keys are dropped by whole segments.
+     *
+     * @param millis the log's time at the first instance, before which all earlier segments were filled; or
+     *     {@link Mark#UNDATED}
+     */
     private record Segment(long first, long millis) {}
 
     private record Numbered(SessionId session, long number) {}
@@ -129,15 +136,29 @@ final class KeyTable {
         return in == null ? null : new Place(in.getLong(), in.getInt(), in.getLong(), in.getInt(), in.getLong());
     }
 
-    /** Begins a segment if one is due, and drops those that are older than the window or than the retained log. */
+    /**
+     * Takes the times of the segments from the log, since versions before 0.8.0 have stored their wall clock's time.
+     *
+     * @param timestampFrom gives the first timestamp from an instance on, or {@link LogEntry.Timestamp#NONE}
+     */
+    void date(LongUnaryOperator timestampFrom) {
+        segments.replaceAll(one -> new Segment(one.first, Mark.timeOf(timestampFrom.applyAsLong(one.first))));
+    }
+
+    /**
+     * Begins a segment if one is due, and drops those that are older than the window or than the retained log. A
+     * segment also ends if its time is unknown or the log's time was set back, so that it cannot grow for ever.
+     *
+     * @param millis the log's time at the next instance, or {@link LogEntry.Timestamp#NONE}, at which nothing ages
+     */
     void turnOver(long millis, long windowMillis, long retainedFrom) throws IOException {
         Segment open = segments.isEmpty() ? null : segments.getLast();
-        if (open == null || open.first < next
-                && (open.first < retainedFrom || millis - open.millis > windowMillis / SEGMENTS_A_WINDOW)) {
-            segments.add(new Segment(next, millis));
+        if (open == null || open.first < next && (open.first < retainedFrom || millis != LogEntry.Timestamp.NONE
+                && Math.abs(millis - open.millis) > windowMillis / SEGMENTS_A_WINDOW)) {
+            segments.add(new Segment(next, Mark.timeOf(millis)));
         }
-        while (segments.size() > 1
-                && (segments.get(1).first <= retainedFrom || millis - segments.get(1).millis > windowMillis)) {
+        while (segments.stream().skip(1)
+                .anyMatch(later -> later.first <= retainedFrom || millis - later.millis > windowMillis)) {
             segments.removeFirst();
             byte[] end = key(segments.getFirst().first, 0).array();
             engine.deleteRange(key(0, 0).array(), end);

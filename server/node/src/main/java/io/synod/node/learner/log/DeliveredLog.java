@@ -6,6 +6,7 @@ import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.part.ClusterClock;
 import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
@@ -124,6 +125,11 @@ public final class DeliveredLog {
     /** Returns what finds times in this log. */
     public LogTimes times() {
         return times;
+    }
+
+    /** Returns what tells the log's time. */
+    public ClusterClock clock() {
+        return store.clock();
     }
 
     /** Returns what knows the streams of the instances that are not retained. */

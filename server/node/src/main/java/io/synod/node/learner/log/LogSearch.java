@@ -3,19 +3,18 @@ package io.synod.node.learner.log;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ValueRun;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.record.Timestamps;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the delivered log in both directions, and tells the time of a place in it. Thread-safe. */
 public final class LogSearch {
-
-    /** A change of members is followed by about a thousand instances without a time. */
-    private static final int UNTIMED_MAX = 2_048;
 
     private record Found(ValueRun run, int index, Bytes value, @Nullable LabeledValue labeled) {}
 
@@ -155,21 +154,11 @@ public final class LogSearch {
      * end, and 0 for none or at a hole.
      */
     public static long millisFrom(DeliveredLog log, long instance) {
-        for (long next = instance; next < instance + UNTIMED_MAX; next++) {
-            if (next > log.last()) {
-                return Long.MAX_VALUE;
-            }
-            Delivered delivered;
-            try {
-                delivered = retained(log, next);
-            } catch (RecordDamagedException e) {
-                return 0;
-            }
-            long millis = delivered == null ? 0 : LogEntry.Timestamp.of(delivered.batch());
-            if (delivered == null || millis != 0 || !delivered.runs().isEmpty()) {
-                return millis;
-            }
-        }
-        return 0;
+        AtomicBoolean isAtEnd = new AtomicBoolean();
+        long millis = Timestamps.from(instance, next -> {
+            isAtEnd.set(next > log.last());
+            return isAtEnd.get() ? null : retained(log, next);
+        });
+        return isAtEnd.get() ? Long.MAX_VALUE : millis;
     }
 }

@@ -2,6 +2,7 @@ package io.synod.node.learner.record;
 
 import io.synod.learner.output.Delivered;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.entry.LogEntry;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -58,6 +59,7 @@ public final class RecordWindow {
     private volatile long first;
     private volatile long last;
     private volatile long retainedBytes;
+    private volatile long lastMillis = LogEntry.Timestamp.NONE;
 
     // Only the thread that has set busy uses these fields.
     private long firstChunk;
@@ -93,6 +95,11 @@ public final class RecordWindow {
         return last;
     }
 
+    /** Returns the {@linkplain LogEntry.Timestamp#of time} of the instance that was appended last. */
+    public long lastMillis() {
+        return lastMillis;
+    }
+
     /** Returns how many bytes the retained instances take. */
     public long retainedBytes() {
         return retainedBytes;
@@ -126,6 +133,7 @@ public final class RecordWindow {
         write(delivered.batch());
         endRecord(instance);
         decoded.put(delivered, length);
+        lastMillis = LogEntry.Timestamp.of(delivered.batch());
         last = instance;
         busy.set(false);
     }

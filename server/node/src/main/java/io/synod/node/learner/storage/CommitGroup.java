@@ -1,6 +1,7 @@
 package io.synod.node.learner.storage;
 
 import io.synod.learner.output.LearnerSnapshot;
+import io.synod.node.part.ClusterClock;
 import io.synod.node.policy.retention.RetainedLog;
 import io.synod.node.policy.retention.RetainedLog.Drop;
 import io.synod.retention.Retention;
@@ -8,7 +9,6 @@ import io.synod.retention.Retention.Mark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
@@ -27,9 +27,11 @@ record CommitGroup(List<LogChange> changes, long handedBytes) {
      * @param retention is asked after the changes were taken, so its limits are at least as new as they are
      * @param reviews whether retention applies even if the changes have no snapshot
      * @param allowCut says up to which instance the log may be dropped, when retention would drop it up to another
+     * @param clock is asked after the changes were taken, so its time is not from before a skip among them
+     * @param timestampFrom see {@link RetainedLog#wantedCut}
      */
     static CommitGroup form(Queue<LogChange> handed, long bytesMax, RetainedLog range, Supplier<Retention> retention,
-            boolean reviews, LongUnaryOperator allowCut, LongSupplier wallMillis) {
+            boolean reviews, LongUnaryOperator allowCut, ClusterClock clock, LongUnaryOperator timestampFrom) {
         List<LogChange> changes = new ArrayList<>();
         long handedBytes = 0;
         boolean marked = reviews;
@@ -74,10 +76,12 @@ record CommitGroup(List<LogChange> changes, long handedBytes) {
                 case LogChange.Awaited unused -> changes.add(change);
             }
         }
+        long logMillis = clock.logMillis();
+        range.onTime(logMillis);
         if (marked) {
             range.limit(retention.get());
             range.thinSnapshots().forEach(drop -> changes.add(changeOf(drop)));
-            long wanted = range.wantedCut(wallMillis.getAsLong());
+            long wanted = range.wantedCut(logMillis, timestampFrom);
             range.cut(wanted < range.first() ? wanted : allowCut.applyAsLong(wanted))
                     .forEach(drop -> changes.add(changeOf(drop)));
         }

@@ -9,12 +9,15 @@ import io.synod.learner.setup.SuspectLog;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.learner.record.Timestamps;
+import io.synod.node.part.ClusterClock;
 import io.synod.node.policy.retention.LogExtent;
 import io.synod.node.policy.retention.RetainedLog;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.retention.Retention;
 import io.synod.retention.Retention.Mark;
@@ -69,6 +72,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private final StoreIdentity fresh;
     private final LogEngine logEngine;
     private final Scheduler scheduler;
+    private final ClusterClock clock;
     private final CommitPacing pacing;
     private final Supplier<Retention> retention;
     private final LongConsumer commitNanos;
@@ -116,7 +120,7 @@ public final class DurableLearnerStore implements LearnerStore {
      * @param commitNanos receives each commit's duration, on the store's thread
      * @param continuation the parts of former logs that the cluster's log takes over; null if there are none. A store
      *     of a former log is continued, and its instances beyond that part are set aside
-     * @param scheduler has the store's thread, and the clock from which the age of instances is computed
+     * @param scheduler has the store's thread and its clocks
      */
     public DurableLearnerStore(Path path, StoreIdentity fresh, Supplier<Retention> retention, LongConsumer commitNanos,
             @Nullable Continuation continuation, LogEngine logEngine, Scheduler scheduler) {
@@ -132,6 +136,7 @@ public final class DurableLearnerStore implements LearnerStore {
         this.continuation = continuation;
         this.logEngine = logEngine;
         this.scheduler = scheduler;
+        this.clock = new ClusterClock(scheduler);
         this.pacing = pacing;
         work = new StoreWork(records, change -> hand(change, 0), ended, scheduler);
         healing = new StoreHealing(work, damage, this::extent);
@@ -189,7 +194,7 @@ public final class DurableLearnerStore implements LearnerStore {
             throw opened.damaged(fault, null);
         }
         RetainedLog range = new RetainedLog(retention.get(), loaded.first(), loaded.last(), loaded.marks(),
-                loaded.snapshots(), scheduler.currentTimeMillis());
+                loaded.snapshots());
         kept = range;
         extent = range.extent();
         lastCommit = loaded.commit();
@@ -204,6 +209,7 @@ public final class DurableLearnerStore implements LearnerStore {
         // The instances after the snapshot have just been read.
         damage.closed(InstanceRanges.of(range.base() + 1, Long.MAX_VALUE));
         damageTold = damage.get();
+        clock.onStored(Timestamps.upTo(range.last(), this::loadedOrNull));
         LearnerSnapshot snapshot = range.base() == 0 ? null : records.loadSnapshot(range.base());
         // A damaged store's earlier reports no longer count, so the learner reports under a new storage id.
         StorageId storageId = damageTold == null ? opened.identity().storageId() : fresh.storageId();
@@ -212,6 +218,20 @@ public final class DurableLearnerStore implements LearnerStore {
         return new LearnerRecovery(storageId, logId, snapshot,
                 () -> LongStream.rangeClosed(range.base() + 1, range.last()).mapToObj(this::replayed).iterator(),
                 damageTold, remembered.suspectLog());
+    }
+
+    /** Leaves it to the replay and the scrub to report damage. */
+    private @Nullable Delivered loadedOrNull(long instance) {
+        try {
+            return instance < records.first() ? null : records.load(instance);
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** The instance may still await its commit. */
+    private long timestampFrom(long instance) {
+        return Timestamps.from(instance, next -> next > records.stored() ? records.read(next) : loadedOrNull(next));
     }
 
     private Bytes replayed(long instance) {
@@ -240,19 +260,31 @@ public final class DurableLearnerStore implements LearnerStore {
     public void append(RecordWindow window, LogId logId) {
         LogChange.Appended appended = new LogChange.Appended(window, window.last(), logId);
         records.awaitIn(window);
+        clock.onDelivered(window.lastMillis());
         hand(appended, appended.length());
         handedInstance = appended.instance();
     }
 
     @Override
+    public ClusterClock clock() {
+        return clock;
+    }
+
+    @Override
     public void snapshot(LearnerSnapshot snapshot) {
-        // The mark's byte count is filled in when the snapshot is committed.
-        hand(new LogChange.SnapshotTaken(snapshot, new Mark(scheduler.currentTimeMillis(), 0)), snapshot.length());
+        hand(new LogChange.SnapshotTaken(snapshot, newMark()), snapshot.length());
+    }
+
+    /** The mark's byte count is filled in when its snapshot is committed. */
+    private Mark newMark() {
+        return new Mark(Mark.timeOf(clock.logMillis()), 0);
     }
 
     @Override
     public void restore(LearnerSnapshot snapshot) {
-        hand(new LogChange.Replaced(snapshot, new Mark(scheduler.currentTimeMillis(), 0)), snapshot.length());
+        // A timestamp from before the skip would make the new beginning seem older than it is.
+        clock.onStored(LogEntry.Timestamp.NONE);
+        hand(new LogChange.Replaced(snapshot, newMark()), snapshot.length());
         handedInstance = snapshot.instance();
     }
 
@@ -385,9 +417,9 @@ public final class DurableLearnerStore implements LearnerStore {
         try {
             int reviews = isReviewDue() ? reviewsLeft.getAndSet(0) : 0;
             CommitGroup group = CommitGroup.form(handed, GROUP_BYTES_MAX, range, retention, reviews > 0,
-                    Objects.requireNonNull(reports)::allowCut, scheduler::currentTimeMillis);
+                    Objects.requireNonNull(reports)::allowCut, clock, this::timestampFrom);
             extent = range.extent();
-            if (reviews > 0 && range.wantedCut(scheduler.currentTimeMillis()) >= range.first()) {
+            if (reviews > 0 && range.wantedCut(clock.logMillis(), this::timestampFrom) >= range.first()) {
                 reviewedNanos = scheduler.nanoTime();
                 reviewsLeft.accumulateAndGet(reviews - 1, Math::max);
             }

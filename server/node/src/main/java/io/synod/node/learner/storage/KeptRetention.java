@@ -244,7 +244,8 @@ public final class KeptRetention {
         return new Holding(true, cut + 1, storage.store.stored(),
                 new Holding.Lack(holes, behindThrough, givenUpThrough),
                 now.log.isInLog() ? now.cluster : now.kept,
-                now.log.policy().ordered(), now.limits, stored.reach(learner.storing(), scheduler.currentTimeMillis()));
+                now.log.policy().ordered(), now.limits,
+                stored.reach(learner.storing(), storage.store.clock().logMillis()));
     }
 
     /** See {@link LearnerRetention#limitsAt}. */
@@ -252,9 +253,12 @@ public final class KeptRetention {
         return machine.limitsAt(ahead);
     }
 
-    /** Returns the part of the stored log that other limits of the cluster would drop now. */
+    /**
+     * Returns the part of the stored log that other limits of the cluster would drop now. The log's time may be that of
+     * an old timestamp and catch up with the next value, so this warning counts the age up to the present.
+     */
     public synchronized LogExtent.Part beyond(Retention limits) {
-        return extent().beyond(machine.withinDisk(limits), scheduler.currentTimeMillis());
+        return extent().beyond(machine.withinDisk(limits), storage.store.clock().presentMillis());
     }
 
     private void write() {

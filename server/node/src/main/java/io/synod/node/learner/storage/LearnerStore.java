@@ -7,6 +7,7 @@ import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.part.ClusterClock;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.runtime.storage.StorageState;
@@ -37,6 +38,9 @@ public interface LearnerStore extends AutoCloseable {
      * instance above {@link #stored}.
      */
     void append(RecordWindow window, LogId logId);
+
+    /** Returns the node's clock, which the store tells the timestamps of its instances. */
+    ClusterClock clock();
 
     /** Takes a snapshot of the state after the last instance. */
     void snapshot(LearnerSnapshot snapshot);

@@ -6,10 +6,12 @@ import io.synod.learner.setup.LearnerRecovery;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.part.ClusterClock;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.runtime.storage.StorageState;
+import io.synod.runtime.thread.Scheduler;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +28,20 @@ public final class MemoryLearnerStore implements LearnerStore {
     private static final int SNAPSHOTS_MAX = 2;
 
     private final StorageId storageId;
+    private final ClusterClock clock;
     private final ConcurrentSkipListMap<Long, LearnerSnapshot> snapshots = new ConcurrentSkipListMap<>();
     private volatile long stored;
     private volatile @Nullable RecordWindow newest;
 
-    /** @param storageId names this incarnation of the process */
+    /** Makes a store with the system's clocks. */
     public MemoryLearnerStore(StorageId storageId) {
+        this(storageId, Scheduler.SYSTEM);
+    }
+
+    /** @param storageId names this incarnation of the process */
+    public MemoryLearnerStore(StorageId storageId, Scheduler scheduler) {
         this.storageId = storageId;
+        this.clock = new ClusterClock(scheduler);
     }
 
     @Override
@@ -48,6 +57,12 @@ public final class MemoryLearnerStore implements LearnerStore {
     public void append(RecordWindow window, LogId logId) {
         newest = window;
         stored = window.last();
+        clock.onDelivered(window.lastMillis());
+    }
+
+    @Override
+    public ClusterClock clock() {
+        return clock;
     }
 
     @Override

@@ -125,10 +125,10 @@ public final class StoreRebuild {
         long first = base == 0 ? 1 : found.first();
         NavigableMap<Long, Mark> marks = new TreeMap<>(found.marks().subMap(first - 1, true, base, true));
         if (!marks.keySet().containsAll(found.snapshots().keySet())) {
-            // Without its marks the log counts as new, so retention drops nothing early for its age.
+            // Without its marks the log has no known age, so retention drops nothing early for its age.
             marks.clear();
             found.snapshots().keySet().forEach(at -> marks.put(at,
-                    new Mark(System.currentTimeMillis(), bytes / (found.last() + 2 - first) * (at + 1 - first))));
+                    new Mark(Mark.UNDATED, bytes / (found.last() + 2 - first) * (at + 1 - first))));
         }
         long commit = 0;
         try (WriteBatch batch = new WriteBatch()) {

@@ -1,5 +1,6 @@
 package io.synod.node.policy.retention;
 
+import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Retention;
 import io.synod.retention.Retention.Mark;
 import io.synod.role.Deterministic;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,18 +60,18 @@ public final class RetainedLog {
      * @param last the last instance that is kept; {@code first - 1} if there is none
      * @param marks the places where the log can be cut, by instance
      * @param snapshots how many bytes each snapshot has, by instance
-     * @param nowMillis the time in milliseconds since 1970
      */
     public RetainedLog(Retention retention, long first, long last, NavigableMap<Long, Mark> marks,
-            NavigableMap<Long, Integer> snapshots, long nowMillis) {
+            NavigableMap<Long, Integer> snapshots) {
         this.retention = retention;
         this.first = first;
         this.last = last;
         this.snapshots = new TreeMap<>(snapshots);
         this.marks = new TreeMap<>(marks);
         // Only snapshots leave marks, so the beginning of a log that was never cut needs a mark of its own.
-        this.marks.putIfAbsent(first - 1,
-                new Mark(marks.isEmpty() ? nowMillis : marks.firstEntry().getValue().timeMillis(), 0));
+        this.marks.putIfAbsent(first - 1, new Mark(Mark.UNDATED, 0));
+        this.marks.values().stream().mapToLong(Mark::timeMillis).filter(millis -> millis != Mark.UNDATED).findFirst()
+                .ifPresent(this::onTime);
         bytes = Objects.requireNonNull(this.marks.floorEntry(base())).getValue().bytes();
     }
 
@@ -100,6 +102,22 @@ public final class RetainedLog {
                         snapshotBytes())
                 : new LogExtent(shown.marks(), last, bytes, shown.snapshotBytes());
         return shown;
+    }
+
+    /**
+     * Dates the beginning of the log, if its age is unknown so far.
+     *
+     * @param logMillis a time of the log that is not before that beginning, or {@link LogEntry.Timestamp#NONE}
+     */
+    public void onTime(long logMillis) {
+        if (logMillis != LogEntry.Timestamp.NONE && marks.firstEntry().getValue().timeMillis() == Mark.UNDATED) {
+            date(marks.firstKey(), logMillis);
+        }
+    }
+
+    private void date(long instance, long timeMillis) {
+        shown = null;
+        marks.put(instance, new Mark(timeMillis, Objects.requireNonNull(marks.get(instance)).bytes()));
     }
 
     /** Counts the bytes of a stored instance after the newest snapshot, which no mark includes. */
@@ -169,9 +187,27 @@ public final class RetainedLog {
         return drops;
     }
 
-    /** Returns the instance up to which retention would drop the log; less than {@link #first} if nothing is due. */
-    public long wantedCut(long nowMillis) {
-        return retention.cut(marks, last, bytes + snapshotBytes(), nowMillis);
+    /**
+     * Returns the instance up to which retention would drop the log; less than {@link #first} if nothing is due. A mark
+     * counts as too old only if the log's own timestamps say so (rule C3), since the mark may have its time from a wall
+     * clock that was behind, or may follow values without a timestamp.
+     *
+     * @param logMillis the log's time, or {@link LogEntry.Timestamp#NONE}
+     * @param timestampFrom gives the first timestamp from an instance on, or {@link LogEntry.Timestamp#NONE}
+     */
+    public long wantedCut(long logMillis, LongUnaryOperator timestampFrom) {
+        while (true) {
+            long cut = retention.cut(marks, last, bytes + snapshotBytes(), logMillis);
+            long marked = Objects.requireNonNull(marks.get(cut)).timeMillis();
+            if (cut < first || logMillis - marked <= retention.ageMillisMax()) {
+                return cut;
+            }
+            long proven = Mark.timeOf(timestampFrom.applyAsLong(cut));
+            if (proven <= marked) {
+                return cut;
+            }
+            date(cut, proven);
+        }
     }
 
     /**

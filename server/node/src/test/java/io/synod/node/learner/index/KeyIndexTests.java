@@ -125,6 +125,41 @@ class KeyIndexTests {
         }
     }
 
+    /** The wall clock is years ahead of these timestamps. */
+    @Test
+    void c3KeysAgeByTheLogsTimeAlone() {
+        long hour = Duration.ofHours(1).toMillis();
+        for (int number = 1; number <= 9; number++) {
+            deliver(addKeyed(new EntryWriter(64), number).timestamp(number * hour));
+        }
+        assertThat(findAll(TINY)).containsKey(key(1));
+
+        for (int number = 10; number <= 11; number++) {
+            deliver(addKeyed(new EntryWriter(64), number).timestamp((number - 9) * 25 * hour));
+            assertThat(findAll(TINY).containsKey(key(1))).isEqualTo(number == 10);
+        }
+    }
+
+    @Test
+    void c3SegmentsThatAWrongWallClockHasDatedNeitherGoEarlyNorStayForEver() throws IOException {
+        try (IndexEngine engine = IndexEngine.Opener.ROCKS.open(directory)) {
+            KeyTable table = new KeyTable(engine, LOG, 2, false);
+            int number = 0;
+            for (long wall : new long[] {1, 20, 1_000_000}) {
+                table.turnOver(wall, wall < 100 ? 24 : 2_000_000, 1);
+                table.add(deliver(addKeyed(new EntryWriter(64), ++number)));
+                table.commit(log.last() + 1);
+            }
+
+            table.date(first -> first == 3 ? LogEntry.Timestamp.NONE : 500);
+            table.turnOver(LogEntry.Timestamp.NONE, 24, 1);
+            table.turnOver(510, 24, 1);
+            assertThat(table.find(key(1))).isNotNull();
+            table.turnOver(540, 24, 1);
+            assertThat(table.find(key(3))).isNull();
+        }
+    }
+
     @Test
     void anAppendWithoutAKeyIsNoOriginalWhateverStandsInForItsKey() {
         var value = new AtomicAppend.Value(new Labels(List.of("books"), Map.of()), Bytes.ofUtf8("value"));

@@ -20,6 +20,7 @@ import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreReports;
+import io.synod.node.part.ClusterClock;
 import io.synod.node.policy.exchange.CheckpointExchange.Offer;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
@@ -91,6 +92,11 @@ class PeerTransferTests {
 
         @Override
         public void append(RecordWindow window, LogId logId) {}
+
+        @Override
+        public ClusterClock clock() {
+            return new ClusterClock(Scheduler.SYSTEM);
+        }
 
         @Override
         public void snapshot(LearnerSnapshot taken) {}

@@ -220,17 +220,60 @@ class DurableLearnerStoreTests {
     @Test
     void retentionCountsBytesAndAgeToo() {
         try (StoreRig rig = StoreRig.open(directory(), new Retention(Long.MAX_VALUE, 250_000, 5_000))) {
+            rig.logMillis = 1_000;
             for (int i = 0; i < 10; i++) {
                 rig.append(10, 10_000);
                 rig.snapshot();
             }
             rig.settle();
             assertThat(rig.store.first()).as("by bytes").isEqualTo(91);
-            rig.wallMillis = 7_000;
+            rig.logMillis = 7_000;
             rig.append(10, 10);
             rig.snapshot();
             rig.settle();
             assertThat(rig.store.first()).as("by age").isEqualTo(101);
+        }
+    }
+
+    @Test
+    void c3AWallClockThatIsBehindAndThenAheadDropsNothingYoung() {
+        Retention minute = new Retention(Long.MAX_VALUE, Long.MAX_VALUE, 60_000);
+        long begun = 1_800_000_000_000L;
+        try (StoreRig rig = StoreRig.openQuick(directory(), minute)) {
+            for (int step = 0; step < 4; step++) {
+                rig.logMillis = begun + step * 20_000;
+                rig.wallMillis = step < 2 ? 1_000 : 2 * begun;
+                rig.append(10, 10);
+                rig.snapshot();
+                rig.settle();
+            }
+            assertThat(rig.store.first()).isOne();
+        }
+        try (StoreRig rig = StoreRig.openQuick(directory(), minute)) {
+            assertThat(rig.store.clock().logMillis()).as("after a restart").isEqualTo(begun + 60_000);
+            rig.logMillis = begun + 90_000;
+            rig.append(10, 10);
+            rig.snapshot();
+            rig.settle();
+            assertThat(rig.store.first()).isEqualTo(21);
+        }
+    }
+
+    @Test
+    void c3TheBeginningAfterASkipIsAsOldAsTheNextTimestamp() {
+        try (StoreRig rig = StoreRig.openQuick(directory(), StoreRig.ALL)) {
+            rig.logMillis = 1_000;
+            rig.append(3, 10);
+            while (rig.state.position() < 9) {
+                Bytes skipped = StoreRig.batch(rig.state.position() + 1, 10);
+                rig.state.apply(rig.state.position() + 1, skipped.checksum(), skipped);
+            }
+            rig.store.restore(rig.state.snapshot(StoreRig.LOG));
+            rig.logMillis = 9_000;
+            rig.append(10);
+            rig.settle();
+
+            assertThat(rig.store.extent().marks().firstEntry().getValue().timeMillis()).isEqualTo(9_000);
         }
     }
 

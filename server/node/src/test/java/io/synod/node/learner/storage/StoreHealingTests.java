@@ -46,7 +46,7 @@ class StoreHealingTests {
         rig.commit(new LogChange.SnapshotTaken(TableRig.snapshot(7), TableRig.MARK));
         rig.table.settle();
         RetainedLog kept = new RetainedLog(StoreRig.ALL, 5, 9,
-                new TreeMap<>(Map.of(4L, TableRig.MARK, 7L, TableRig.MARK)), new TreeMap<>(Map.of(4L, 1, 7L, 1)), 0);
+                new TreeMap<>(Map.of(4L, TableRig.MARK, 7L, TableRig.MARK)), new TreeMap<>(Map.of(4L, 1, 7L, 1)));
         records.open(rig.table);
         records.begin(kept, Set.of(4L, 7L));
         StoreWork work = new StoreWork(records, this::hand, new CompletableFuture<>(), Scheduler.SYSTEM);

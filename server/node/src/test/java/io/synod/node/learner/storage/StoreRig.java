@@ -45,6 +45,8 @@ final class StoreRig implements StoreReports, AutoCloseable {
     final LearnerRecovery recovered;
     final LogState state;
     volatile long wallMillis = 1_000;
+    /** The timestamp of the next instances. */
+    long logMillis = LogEntry.Timestamp.NONE;
     /** The learner takes it when it is told for the second time. */
     private final CountDownLatch failed = new CountDownLatch(2);
     private volatile @Nullable String failure;
@@ -103,11 +105,15 @@ final class StoreRig implements StoreReports, AutoCloseable {
 
     /** What is decided in an instance: an opening, and then values of which every third comes before its turn. */
     static Bytes batch(long instance, int bytes) {
+        return entries(instance, bytes).take();
+    }
+
+    private static EntryWriter entries(long instance, int bytes) {
         EntryWriter writer = new EntryWriter(256);
         if (instance == 1) {
             writer.genesis(new LogEntry.Genesis(SessionLimits.DEFAULT));
             writer.open(new LogEntry.OpenSession(3, 4, 100));
-            return writer.take();
+            return writer;
         }
         long turn = instance - 2;
         long number = 1 + (turn % 3 == 0 ? turn + 1 : turn % 3 == 1 ? turn - 1 : turn);
@@ -116,13 +122,14 @@ final class StoreRig implements StoreReports, AutoCloseable {
         writer.beginValues(SESSION, number);
         writer.value(Bytes.wrap(value));
         writer.endValues();
-        return writer.take();
+        return writer;
     }
 
     /** Hands over the next instance. */
     Delivered append(int bytes) {
         long instance = state.position() + 1;
-        Bytes batch = batch(instance, bytes);
+        EntryWriter entries = entries(instance, bytes);
+        Bytes batch = (logMillis == LogEntry.Timestamp.NONE ? entries : entries.timestamp(logMillis)).take();
         List<ValueRun> runs = state.apply(instance, batch.checksum(), batch);
         Delivered delivered = new Delivered(instance, batch, runs);
         if (window.last() != instance - 1) {

@@ -1,5 +1,6 @@
 package io.synod.node.policy.retention;
 
+import static io.synod.protocol.entry.LogEntry.Timestamp.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.node.policy.retention.RetainedLog.Drop;
@@ -14,7 +15,7 @@ class RetainedLogTests {
 
     /** Each instance has 100 bytes and takes a millisecond. Every tenth instance has a snapshot of 50 bytes. */
     private static RetainedLog filled(Retention retention, long last) {
-        RetainedLog log = new RetainedLog(retention, 1, 0, new TreeMap<>(), new TreeMap<>(), 0);
+        RetainedLog log = new RetainedLog(retention, 1, 0, new TreeMap<>(), new TreeMap<>());
         for (long instance = 1; instance <= last; instance++) {
             log.onAppended(instance, 100);
             if (instance % 10 == 0) {
@@ -26,11 +27,35 @@ class RetainedLogTests {
 
     @Test
     void eachLimitWantsTheLowestCutThatKeepsIt() {
-        assertThat(filled(new Retention(50, ANY, ANY), 50).wantedCut(50)).isZero();
-        assertThat(filled(new Retention(25, ANY, ANY), 50).wantedCut(50)).isEqualTo(30);
-        assertThat(filled(new Retention(ANY, 3_249, ANY), 50).wantedCut(50)).isEqualTo(30);
-        assertThat(filled(new Retention(ANY, 3_250, ANY), 50).wantedCut(50)).isEqualTo(20);
-        assertThat(filled(new Retention(ANY, ANY, 35), 50).wantedCut(50)).isEqualTo(10);
+        assertThat(filled(new Retention(50, ANY, ANY), 50).wantedCut(50, at -> at)).isZero();
+        assertThat(filled(new Retention(25, ANY, ANY), 50).wantedCut(50, at -> at)).isEqualTo(30);
+        assertThat(filled(new Retention(ANY, 3_249, ANY), 50).wantedCut(50, at -> at)).isEqualTo(30);
+        assertThat(filled(new Retention(ANY, 3_250, ANY), 50).wantedCut(50, at -> at)).isEqualTo(20);
+        assertThat(filled(new Retention(ANY, ANY, 35), 50).wantedCut(50, at -> at)).isEqualTo(10);
+    }
+
+    @Test
+    void c3AMarkIsOnlyAsOldAsTheTimestampsOfTheLogProve() {
+        Retention byAge = new Retention(ANY, ANY, 35);
+
+        assertThat(filled(byAge, 50).wantedCut(1_050, at -> 1_000 + at)).as("marked by a clock that was behind")
+                .isEqualTo(10);
+        assertThat(filled(byAge, 50).wantedCut(1_050, at -> at <= 20 ? at : NONE)).as("values without a time")
+                .isEqualTo(20);
+        assertThat(filled(byAge, 50).wantedCut(NONE, at -> at)).as("a log without a time").isZero();
+        assertThat(filled(new Retention(25, ANY, 35), 50).wantedCut(1_050, _ -> NONE)).as("another limit")
+                .isEqualTo(30);
+    }
+
+    @Test
+    void c3AMarkOfAClockThatWasAheadGoesWithALaterOne() {
+        RetainedLog log = filled(new Retention(ANY, ANY, 35), 0);
+        for (long instance = 1; instance <= 2; instance++) {
+            log.onAppended(instance, 100);
+            var _ = log.onSnapshot(instance, 50, instance == 1 ? 1_000_000 : 2);
+        }
+
+        assertThat(log.wantedCut(50, at -> at)).isEqualTo(2);
     }
 
     @Test
