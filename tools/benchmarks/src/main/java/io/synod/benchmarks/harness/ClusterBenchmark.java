@@ -54,7 +54,8 @@ public abstract class ClusterBenchmark extends TestbedBenchmark {
     }
 
     /**
-     * Starts a cluster, as {@link Testbed#up} does.
+     * Starts a cluster, as {@link Testbed#up} does. Unless an option says otherwise, each learner keeps 2 GB, since a
+     * full load would fill the disk within minutes.
      *
      * @param portsAbove 0, or a multiple of {@link #SECOND_CLUSTER}
      * @param options of {@code synod up}, beside the user's
@@ -63,6 +64,9 @@ public abstract class ClusterBenchmark extends TestbedBenchmark {
             Map<String, String> environment) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(options);
         all.addAll(upOptions);
+        if (all.stream().noneMatch(option -> option.equals("--memory") || option.startsWith("--retention"))) {
+            all.addAll(List.of("--retention", "bytes=2GB"));
+        }
         return testbed.up(checkout, portOffset + portsAbove, all, environment);
     }
 }
