@@ -16,9 +16,11 @@ import io.synod.protocol.Quorums;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -26,9 +28,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code synod init}: writes keys, tokens and a folder for each host of a cluster of replicas. */
+/** {@code synod init}: writes keys, tokens, certificates and a folder for each host of a cluster of replicas. */
 @Command(name = "init", description = {
-        "Sets up a new cluster of replicas: writes its keys, its tokens and one folder per host.",
+        "Sets up a new cluster of replicas: writes its keys, tokens, certificates and one folder per host.",
         "Copy each folder to its host, and run the folder's install script there. Then pass --cluster DIR/cluster.yml "
                 + "to other commands.",
         "--add and --refresh ask the running cluster who its members are."
@@ -62,8 +64,13 @@ public final class InitCommand extends Subcommand {
 
     @Option(names = "--refresh",
             description = "rewrite the folders of all members, after you have changed the keys, tokens or replica.yml "
-                    + "in DIR")
+                    + "in DIR; it also renews certificates in their last year")
     private boolean refresh;
+
+    @Option(names = "--tls",
+            description = "with --refresh: make a certificate authority if DIR has none, so that a cluster with plain "
+                    + "HTTP uses TLS after its next restart")
+    private boolean tls;
 
     @Override
     protected void execute() throws IOException {
@@ -81,16 +88,41 @@ public final class InitCommand extends Subcommand {
         if (formingLevel.level() != null && hosts.isEmpty()) {
             throw new CommandFailure(ExitStatus.USAGE, "--forming-level is for a new cluster; leave it out");
         }
+        if (tls && !refresh) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    "--tls goes with --refresh; leave it out, since a new cluster always uses TLS");
+        }
         if (added != null) {
             add(added);
         } else if (refresh) {
-            Site site = Site.in(directory);
-            print(site.refresh(roster(site)), "Copy each folder to its host, and run there as root: sh FOLDER/install");
+            refresh();
         } else {
-            print(Site.create(directory, clusterName(), addresses(), retention.limits(), formingLevel.level()),
-                    "Copy each folder to its host, and run there as root: sh FOLDER/install [PACKAGE.deb]",
-                    "Then: synod status --cluster " + Site.in(directory).clusterFile());
+            List<Site.Folder> folders =
+                    Site.create(directory, clusterName(), addresses(), retention.limits(), formingLevel.level());
+            Site site = Site.in(directory);
+            print(folders, "Copy each folder to its host, and run there as root: sh FOLDER/install [PACKAGE.deb]",
+                    "Then: synod status --cluster " + site.clusterFile(), applicationsLine(site, folders));
         }
+    }
+
+    private void refresh() throws IOException {
+        Site site = Site.in(directory);
+        String install = "Copy each folder to its host, and run there as root: sh FOLDER/install";
+        if (!tls) {
+            site.renewCertificates(Instant.now());
+            print(site.refresh(roster(site)), install);
+            return;
+        }
+        List<Site.Folder> folders = site.refreshWithTls(roster(site));
+        print(folders, install, "Restart each replica that serves plain HTTP. Until then, commands cannot call it.",
+                applicationsLine(site, folders));
+    }
+
+    private static String applicationsLine(Site site, List<Site.Folder> folders) {
+        return folders.stream().map(Site.Folder::address)
+                .map(udp -> new PeerAddress(udp.host(), udp.port() + NodeType.HTTP_ABOVE_UDP).toString())
+                .collect(Collectors.joining(",", "Applications get a copy of " + site.trusted()
+                        + ", and connect by synods://TOKEN@", "?ca=" + SiteCertificates.TRUSTED));
     }
 
     private void add(String host) throws IOException {

@@ -1,5 +1,6 @@
 package io.synod.cli.site;
 
+import io.synod.cli.keys.CertificateAuthority;
 import io.synod.cli.keys.KeygenCommand;
 import io.synod.cli.keys.TokenCommand;
 import io.synod.cli.remote.Roster;
@@ -26,7 +27,9 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -46,11 +49,13 @@ import org.jspecify.annotations.Nullable;
  * The directory that {@code synod init} writes for a cluster of replicas. All files are readable only by their owner.
  *
  * <pre>
- *   cluster.yml             for commands and applications: the members, client.keys and ops.token
+ *   cluster.yml             for commands and applications: the members, client.keys, ops.token and authority.pem
  *   replica.yml             the operator's own settings for all hosts
  *   cluster.keys, tokens    what the hosts get copies of
  *   cluster.token           what the hosts show each other
  *   client.keys, ops.token  stay here
+ *   authority.key           signs the certificate of each host, and stays here
+ *   authority.pem           what hosts, commands and applications trust
  *   HOST/                   all that one host needs, and the script install
  * </pre>
  */
@@ -62,6 +67,7 @@ public final class Site {
     private static final String CLIENT_KEYS = "client.keys";
     private static final String TOKENS = "tokens";
     private static final String CLUSTER_TOKEN = "cluster.token";
+    private static final String BUNDLE = "synod";
     private static final String MARK = "# Written by synod init. Commands keep the line of the replicas up to date.";
     private static final Pattern SERVICE_FILE = Pattern.compile("replica-(\\d{1,2})\\.yml");
 
@@ -106,9 +112,11 @@ public final class Site {
     public record Folder(Path path, int id, PeerAddress address) {}
 
     private final Path path;
+    private final SiteCertificates certificates;
 
     private Site(Path path) {
         this.path = path;
+        this.certificates = new SiteCertificates(path);
     }
 
     /**
@@ -157,7 +165,7 @@ public final class Site {
      * @param replicas the address of each replica, in the order of their ids
      * @param retention the limits with which the operator's own settings begin
      * @param formingLevel the protocol level at which the log is formed; null for the newest
-     * @throws CommandFailure if the directory holds anything
+     * @throws CommandFailure if the directory holds anything, or no certificate can name a host
      */
     static List<Folder> create(Path directory, String name, List<PeerAddress> replicas, RetentionLimits retention,
             @Nullable Integer formingLevel) throws IOException {
@@ -167,6 +175,7 @@ public final class Site {
                     directory + " is not empty, and keys that are overwritten are lost;"
                             + " name another directory, or give --add or --refresh");
         }
+        requireNameable(replicas);
         SortedMap<Integer, PeerAddress> byId = new TreeMap<>();
         replicas.forEach(address -> byId.put(byId.size(), address));
         Cluster cluster = new Cluster(name, byId, null, null);
@@ -185,7 +194,58 @@ public final class Site {
         SecretFile.create(directory.resolve(CLUSTER_FILE),
                 text(List.of(MARK, line(PaxosProperties.CLUSTER_NAME, name), cluster.replicasLine(),
                         line(PaxosProperties.KEY_FILE, CLIENT_KEYS), line(ClusterFile.TOKEN_FILE, "ops.token"))));
-        return new Site(directory).write(cluster);
+        return new Site(directory).writeWithTls(cluster);
+    }
+
+    private static void requireNameable(Collection<PeerAddress> replicas) {
+        for (PeerAddress replica : replicas) {
+            var _ = CertificateAuthority.nameFor(replica.host());
+        }
+    }
+
+    /** Returns the file that the applications must trust. */
+    Path trusted() {
+        return path.resolve(SiteCertificates.TRUSTED);
+    }
+
+    /**
+     * Does what {@link #refresh} does, after it has made an authority if the site has none.
+     *
+     * @throws CommandFailure if the operator has set up TLS with other certificates
+     */
+    List<Folder> refreshWithTls(Roster roster) throws IOException {
+        if (!certificates.exist() && namesAuthority()) {
+            throw new CommandFailure(ExitStatus.REFUSED, clusterFile() + " sets " + ClusterFile.CA_FILE
+                    + ", so the cluster uses TLS with certificates of your own; leave --tls out");
+        }
+        Cluster cluster = Cluster.of(roster);
+        requireNameable(cluster.replicas.values());
+        return writeWithTls(cluster);
+    }
+
+    /** Commands use TLS only after the last step, so that they still reach the cluster to repeat an interrupted run. */
+    private List<Folder> writeWithTls(Cluster cluster) throws IOException {
+        certificates.makeAuthority();
+        List<Folder> folders = write(cluster);
+        if (!namesAuthority()) {
+            StoreFiles.append(clusterFile(), List.of(line(ClusterFile.CA_FILE, SiteCertificates.TRUSTED)));
+        }
+        return folders;
+    }
+
+    private boolean namesAuthority() {
+        return ClusterFile.read(clusterFile()).property(ClusterFile.CA_FILE) != null;
+    }
+
+    /** Renews the certificates that need it. No member is asked, since its certificate may have expired. */
+    void renewCertificates(Instant now) throws IOException {
+        if (certificates.exist()) {
+            for (Map.Entry<Integer, Path> folder : folders().entrySet()) {
+                if (Files.exists(folder.getValue().resolve(SiteCertificates.CERTIFICATE))) {
+                    certificates.provide(folder.getValue(), addressIn(folder.getValue(), folder.getKey()).host(), now);
+                }
+            }
+        }
     }
 
     Path clusterFile() {
@@ -280,12 +340,22 @@ public final class Site {
         PeerAddress address = Objects.requireNonNull(cluster.replicas.get(id));
         Path folder = folderFor(cluster, id, address);
         String service = NodeId.of(NodeType.REPLICA, id).toString();
+        List<String> installed = new ArrayList<>();
+        boolean tls = certificates.exist();
+        if (tls) {
+            certificates.provide(folder, address.host(), Instant.now());
+            installed.addAll(
+                    List.of(SiteCertificates.TRUSTED, SiteCertificates.PRIVATE_KEY, SiteCertificates.CERTIFICATE));
+        }
         StoreFiles.createDirectories(folder);
         for (String copied : List.of(OWN_SETTINGS, CLUSTER_KEYS, TOKENS, CLUSTER_TOKEN)) {
             SecretFile.replace(folder.resolve(copied), Files.readString(path.resolve(copied)));
+            installed.add(copied);
         }
-        SecretFile.replace(folder.resolve(CLUSTER_FILE), text(configuration(cluster, address)));
-        SecretFile.replace(folder.resolve("install"), script().replace("@SERVICE@", service));
+        SecretFile.replace(folder.resolve(CLUSTER_FILE), text(configuration(cluster, address, tls)));
+        installed.addAll(List.of(service + ".yml", CLUSTER_FILE));
+        SecretFile.replace(folder.resolve("install"),
+                script().replace("@SERVICE@", service).replace("@FILES@", String.join(" ", installed)));
         Path own = folder.resolve(service + ".yml");
         if (!Files.exists(own)) {
             SecretFile.create(own, "# Your own settings for this host alone. No command overwrites them.\n");
@@ -319,7 +389,7 @@ public final class Site {
         return named;
     }
 
-    private static List<String> configuration(Cluster cluster, PeerAddress own) {
+    private static List<String> configuration(Cluster cluster, PeerAddress own, boolean tls) {
         boolean ipv6 = cluster.replicas.values().stream().anyMatch(address -> address.host().contains(":"));
         boolean loopback = own.host().matches("127(\\.\\d+){3}|::1");
         String bind = loopback ? own.host() : ipv6 ? "::" : "0.0.0.0";
@@ -331,6 +401,14 @@ public final class Site {
                 line("paxos.security.tokens-file", conf + TOKENS),
                 line("paxos.security.http-token-file", conf + CLUSTER_TOKEN), line("server.address", bind),
                 line("server.port", own.port() + NodeType.HTTP_ABOVE_UDP)));
+        if (tls) {
+            String bundle = "spring.ssl.bundle.pem." + BUNDLE;
+            lines.addAll(List.of(line(bundle + ".keystore.certificate", "file:" + conf + SiteCertificates.CERTIFICATE),
+                    line(bundle + ".keystore.private-key", "file:" + conf + SiteCertificates.PRIVATE_KEY),
+                    line(bundle + ".truststore.certificate", "file:" + conf + SiteCertificates.TRUSTED),
+                    line(bundle + ".reload-on-update", true), line("server.ssl.bundle", BUNDLE),
+                    line(PaxosProperties.HTTP_BUNDLE, BUNDLE)));
+        }
         if (cluster.continuation != null) {
             lines.add(line(PaxosProperties.CONTINUES, cluster.continuation));
         }

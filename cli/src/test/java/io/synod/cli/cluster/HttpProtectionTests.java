@@ -108,7 +108,6 @@ class HttpProtectionTests {
 
         assertThat(read(HttpProtection.AUTHORITY)).isEqualTo(authority);
         assertThat(LocalCertificates.areUsable(data.path(), Instant.now().plus(Duration.ofDays(800)))).isFalse();
-        assertThat(data.path()).isDirectoryNotContaining("glob:**/certificates-*");
     }
 
     @Test

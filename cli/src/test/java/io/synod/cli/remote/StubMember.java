@@ -12,13 +12,20 @@ import tools.jackson.databind.node.ObjectNode;
 /** A service on this host that is ready, and says of itself what the test sets. */
 public final class StubMember implements AutoCloseable {
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer server;
     private final ObjectNode view = JsonNodeFactory.instance.objectNode();
     private final int id;
 
     /** Makes a replica of the cluster {@code orders} that follows the log, and knows no members yet. */
     public StubMember(int id) throws IOException {
+        this(id, HttpServer.create());
+    }
+
+    /** @param server not bound yet; an {@code HttpsServer} makes a member with TLS */
+    public StubMember(int id, HttpServer server) throws IOException {
         this.id = id;
+        this.server = server;
+        server.bind(new InetSocketAddress("127.0.0.1", 0), 0);
         at("/node").put("name", "replica-" + id);
         at("/cluster").put("name", "orders").put("replicas", true);
         at("/roles/acceptor").put("status", "VOTING");

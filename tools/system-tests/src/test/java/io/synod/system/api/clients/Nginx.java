@@ -44,23 +44,31 @@ final class Nginx implements AutoCloseable {
     private final Path log;
     private final Process process;
 
-    /** @param changes texts of the block, and what a test wants in their place */
+    /**
+     * Makes a proxy before replicas that serve plain HTTP.
+     *
+     * @param changes texts of the block, and what a test wants in their place
+     */
     Nginx(ProcessCluster cluster, Certificates certificates, Map<String, String> changes) throws IOException {
-        this(id -> cluster.httpPort("replica-" + id), certificates, changes);
+        this(id -> cluster.httpPort("replica-" + id), "http", certificates, changes);
     }
 
-    Nginx(IntUnaryOperator ports, Certificates certificates, Map<String, String> changes) throws IOException {
+    /** @param scheme that of the replicas */
+    Nginx(IntUnaryOperator ports, String scheme, Certificates certificates, Map<String, String> changes)
+            throws IOException {
         Path directory = Files.createTempDirectory(certificates.directory(), "nginx");
         String block = Pattern.compile("(?s)```nginx\n(.*?)```")
                 .matcher(Files.readString(Synod.root().resolve("docs/operate/several-machines.md"))).results()
                 .findFirst()
                 .orElseThrow().group(1).replace("listen 443", "listen 127.0.0.1:" + port)
                 .replace("/run/nginx-synod", "probes")
+                .replace("/etc/nginx/authority.pem", certificates.authority().toString())
                 .replace("/etc/nginx/synod.", certificates.directory() + "/learner-0.");
         for (Map.Entry<String, String> change : changes.entrySet()) {
             assertThat(block).contains(change.getKey());
             block = block.replace(change.getKey(), change.getValue());
         }
+        block = block.replace("proxy_pass https:", "proxy_pass " + scheme + ":");
         for (int id = 0; id < 3; id++) {
             block = block.replace("10.0.0." + (id + 1) + ":850" + id, "127.0.0.1:" + ports.applyAsInt(id));
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.synod.system.support.Commands;
 import io.synod.system.support.Requirement;
 import io.synod.system.support.Tags;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +46,7 @@ class ProxyRoutingIT {
     @TempDir
     private static Path directory;
     private static Certificates certificates;
+    private static SSLContext shown;
 
     private final List<HttpServer> replicas = new ArrayList<>();
     private final List<Integer> called = new CopyOnWriteArrayList<>();
@@ -54,6 +58,7 @@ class ProxyRoutingIT {
         Requirement.NGINX.orSkip(ProxyRoutingIT.class, Nginx.isPossible());
         Requirement.OPENSSL.orSkip(ProxyRoutingIT.class, Commands.exists("openssl"));
         certificates = Certificates.make(directory);
+        shown = certificates.server();
     }
 
     @AfterEach
@@ -64,7 +69,7 @@ class ProxyRoutingIT {
     private void addReplicas(int count, int probeStatus, int callStatus) throws IOException {
         for (int i = 0; i < count; i++) {
             int id = replicas.size();
-            HttpServer replica = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", call -> {
+            HttpsServer replica = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", call -> {
                 called.add(id);
                 bodies.add(new String(call.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
                 answer(call, callStatus);
@@ -73,6 +78,7 @@ class ProxyRoutingIT {
                 probes.incrementAndGet();
                 answer(probe, probeStatus);
             });
+            replica.setHttpsConfigurator(new HttpsConfigurator(shown));
             replica.start();
             replicas.add(replica);
         }
@@ -92,7 +98,8 @@ class ProxyRoutingIT {
     /** Makes calls with different bodies, to the paths in turn, and returns their statuses. */
     private List<Integer> call(String method, String... paths) throws Exception {
         List<Integer> statuses = new ArrayList<>();
-        try (Nginx nginx = new Nginx(id -> replicas.get(id).getAddress().getPort(), certificates, Map.of());
+        try (Nginx nginx = new Nginx(id -> replicas.get(id).getAddress().getPort(), "https", certificates,
+                Map.of());
                 HttpClient http = HttpClient.newBuilder().sslContext(certificates.trust()).build()) {
             for (int i = 0; i < CALLS; i++) {
                 URI uri = URI.create("https://" + nginx.address() + paths[i % paths.length]);

@@ -14,6 +14,7 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
@@ -43,6 +44,19 @@ public record Certificates(Path directory) {
                 "SPRING_SSL_BUNDLE_PEM_CLUSTER_TRUSTSTORE_CERTIFICATE", "file:" + authority(),
                 "PAXOS_SECURITY_HTTPBUNDLE", "cluster",
                 "SYNOD_CA_FILE", authority().toString());
+    }
+
+    /** Returns the context of a server that shows the certificate. */
+    public SSLContext server() throws IOException, GeneralSecurityException {
+        Path file = directory.resolve("learner-0.p12");
+        Commands.Ended ended = Commands.run(Duration.ofSeconds(30), List.of("env", "-C", directory.toString(), "sh",
+                "-c", "openssl pkcs12 -export -in learner-0.pem -inkey learner-0.key -passout pass:test -out " + file));
+        assertThat(ended.exit()).as(ended.output()).isZero();
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(KeyStore.getInstance(file.toFile(), "test".toCharArray()), "test".toCharArray());
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), null, null);
+        return context;
     }
 
     public SSLContext trust() throws IOException, GeneralSecurityException {
