@@ -38,9 +38,9 @@ ENV SYNOD_SERVICE=${SERVICE}
 # this cache a start takes less than half the processor time. It also shows that the image starts at all.
 RUN bin/train-aot
 
-# A container is reached from outside of its own loopback: it refuses to start without a file of keys
-# (PAXOS_SECURITY_KEYFILE) and tokens (PAXOS_SECURITY_TOKENSFILE), which bin/make-keys makes, unless its network is said to be
-# trusted: by PAXOS_SECURITY_ALLOWPLAINTEXT=true for datagrams, by PAXOS_SECURITY_ALLOWOPENHTTP=true for HTTP.
+# A container is reached from outside of its own loopback. So it refuses to start without a file of keys (PAXOS_SECURITY_KEYFILE)
+# and tokens (PAXOS_SECURITY_TOKENSFILE), which bin/make-keys makes, and without TLS (SERVER_SSL_BUNDLE). In a trusted network,
+# PAXOS_SECURITY_ALLOWPLAINTEXT, PAXOS_SECURITY_ALLOWOPENHTTP and PAXOS_SECURITY_ALLOWPLAINHTTP lift these demands, in that order.
 # Volumes that are mounted below /etc/synod belong to this user alone.
 ENV SERVER_ADDRESS=0.0.0.0 PAXOS_TRANSPORT_BINDADDRESS=0.0.0.0
 # What is kept is kept in the volume, below its root, which may hold what is the file system's own.

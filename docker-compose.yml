@@ -30,6 +30,8 @@ x-environment: &environment
   # Who may do what over HTTP, and what services show to each other. The operator's token: README, "In containers".
   PAXOS_SECURITY_TOKENSFILE: /etc/synod/http/tokens
   PAXOS_SECURITY_HTTPTOKENFILE: /etc/synod/http/cluster.token
+  # HTTP has no TLS here, because the ports are published only on this host's loopback. Set up TLS before you change that.
+  PAXOS_SECURITY_ALLOWPLAINHTTP: "true"
   # The command "synod" finds the members in this file, which the service "keys" writes.
   SYNOD_CLUSTER: /etc/synod/http/cluster.properties
   # More flags for the JVMs, such as -Xlog:gc.

@@ -255,7 +255,7 @@ spec:
   selector:
     app.kubernetes.io/name: learner
   ports:
-    - {name: http, port: 8800, targetPort: http, protocol: TCP}
+    - {name: http, port: 8800, targetPort: http, protocol: TCP, appProtocol: https}
 ---
 # Source: synod/templates/services.yaml
 # Names the voting pods that are ready and not being deleted. If there is none, a stopping member waits for nothing.
@@ -293,7 +293,7 @@ spec:
       annotations:
         prometheus.io/path: "/actuator/prometheus"
         prometheus.io/port: "8900"
-        prometheus.io/scheme: "http"
+        prometheus.io/scheme: "https"
         prometheus.io/scrape: "true"
         # A service reads the members' names only when it starts, so another domain must replace the pod.
         synod/cluster-domain: "cluster.local"
@@ -338,22 +338,30 @@ spec:
             - {name: SYNOD_CLUSTER, value: /etc/synod/members/cluster.properties}
             - {name: SYNOD_TOKEN_FILE, value: /etc/synod/http/cluster.token}
             - {name: PAXOS_SECURITY_KEYFILE, value: /etc/synod/client/client.keys}
+            - {name: SYNOD_CA_FILE, value: /etc/synod/tls/ca.crt}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/tls/tls.crt"}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/tls/tls.key"}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_RELOADONUPDATE, value: "true"}
+            - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_TRUSTSTORE_CERTIFICATE, value: "file:/etc/synod/tls/ca.crt"}
+            - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
+            - {name: SERVER_SSL_BUNDLE, value: server}
+            - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
           # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
           startupProbe:
-            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 300
             terminationGracePeriodSeconds: 30
           # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
-            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 10
             timeoutSeconds: 4
             failureThreshold: 9
             terminationGracePeriodSeconds: 30
           readinessProbe:
-            httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/member, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 4
             failureThreshold: 2
@@ -373,12 +381,14 @@ spec:
             - {name: members, mountPath: /etc/synod/members, readOnly: true}
             - {name: keys, mountPath: /etc/synod/client, readOnly: true}
             - {name: http, mountPath: /etc/synod/http, readOnly: true}
+            - {name: tls, mountPath: /etc/synod/tls, readOnly: true}
       volumes:
         - {name: data, emptyDir: {}}
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
         - {name: keys, secret: {secretName: "synod-client-keys", defaultMode: 288}}
         - {name: http, secret: {secretName: "synod-http", defaultMode: 288}}
+        - {name: tls, secret: {secretName: "synod-certificate", defaultMode: 288}}
 ---
 # Source: synod/templates/members.yaml
 apiVersion: apps/v1
@@ -390,7 +400,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "09b0cf48c63ba1ac5fbf502ba7a7cfe94085694d14426c070e6d9292f403f8c4"
+    synod/checksum: "a88df7b6a560dad2a78745621fe452deda18a6df03b148e6e884acad40c80d52"
 spec:
   serviceName: "acceptor"
   replicas: 3
@@ -409,7 +419,7 @@ spec:
       annotations:
         prometheus.io/path: "/actuator/prometheus"
         prometheus.io/port: "8700"
-        prometheus.io/scheme: "http"
+        prometheus.io/scheme: "https"
         prometheus.io/scrape: "true"
         # A service reads the members' names only when it starts, so another domain must replace the pod.
         synod/cluster-domain: "cluster.local"
@@ -454,22 +464,30 @@ spec:
             - {name: SYNOD_CLUSTER, value: /etc/synod/members/cluster.properties}
             - {name: SYNOD_TOKEN_FILE, value: /etc/synod/operator/operator.token}
             - {name: PAXOS_SECURITY_KEYFILE, value: /etc/synod/cluster/cluster.keys}
+            - {name: SYNOD_CA_FILE, value: /etc/synod/tls/ca.crt}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/tls/tls.crt"}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/tls/tls.key"}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_RELOADONUPDATE, value: "true"}
+            - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_TRUSTSTORE_CERTIFICATE, value: "file:/etc/synod/tls/ca.crt"}
+            - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
+            - {name: SERVER_SSL_BUNDLE, value: server}
+            - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
           # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
           startupProbe:
-            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 300
             terminationGracePeriodSeconds: 30
           # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
-            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 10
             timeoutSeconds: 4
             failureThreshold: 9
             terminationGracePeriodSeconds: 30
           readinessProbe:
-            httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/member, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 4
             failureThreshold: 2
@@ -490,12 +508,14 @@ spec:
             - {name: keys, mountPath: /etc/synod/cluster, readOnly: true}
             - {name: http, mountPath: /etc/synod/http, readOnly: true}
             - {name: operator, mountPath: /etc/synod/operator, readOnly: true}
+            - {name: tls, mountPath: /etc/synod/tls, readOnly: true}
       volumes:
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
         - {name: keys, secret: {secretName: "synod-keys", defaultMode: 288}}
         - {name: http, secret: {secretName: "synod-http", defaultMode: 288}}
         - {name: operator, secret: {secretName: "synod-operator", defaultMode: 288, optional: true}}
+        - {name: tls, secret: {secretName: "synod-certificate", defaultMode: 288}}
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -515,7 +535,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "60576d9926e2915338abb90abad9aa33f5d10b2e0001405ab8ba4c8f0906ea70"
+    synod/checksum: "bca217c214e479d1d1f74f0c201d795aebe9933b77a1bfc653fc75888d0bd5a3"
 spec:
   serviceName: "learner"
   replicas: 2
@@ -534,7 +554,7 @@ spec:
       annotations:
         prometheus.io/path: "/actuator/prometheus"
         prometheus.io/port: "8800"
-        prometheus.io/scheme: "http"
+        prometheus.io/scheme: "https"
         prometheus.io/scrape: "true"
         # A service reads the members' names only when it starts, so another domain must replace the pod.
         synod/cluster-domain: "cluster.local"
@@ -581,22 +601,30 @@ spec:
             - {name: SYNOD_CLUSTER, value: /etc/synod/members/cluster.properties}
             - {name: SYNOD_TOKEN_FILE, value: /etc/synod/operator/operator.token}
             - {name: PAXOS_SECURITY_KEYFILE, value: /etc/synod/cluster/cluster.keys}
+            - {name: SYNOD_CA_FILE, value: /etc/synod/tls/ca.crt}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/tls/tls.crt"}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/tls/tls.key"}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_RELOADONUPDATE, value: "true"}
+            - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_TRUSTSTORE_CERTIFICATE, value: "file:/etc/synod/tls/ca.crt"}
+            - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
+            - {name: SERVER_SSL_BUNDLE, value: server}
+            - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
           # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
           startupProbe:
-            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 300
             terminationGracePeriodSeconds: 30
           # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
-            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 10
             timeoutSeconds: 4
             failureThreshold: 9
             terminationGracePeriodSeconds: 30
           readinessProbe:
-            httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/member, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 4
             failureThreshold: 2
@@ -617,12 +645,14 @@ spec:
             - {name: keys, mountPath: /etc/synod/cluster, readOnly: true}
             - {name: http, mountPath: /etc/synod/http, readOnly: true}
             - {name: operator, mountPath: /etc/synod/operator, readOnly: true}
+            - {name: tls, mountPath: /etc/synod/tls, readOnly: true}
       volumes:
         - {name: tmp, emptyDir: {}}
         - {name: members, configMap: {name: synod-members}}
         - {name: keys, secret: {secretName: "synod-keys", defaultMode: 288}}
         - {name: http, secret: {secretName: "synod-http", defaultMode: 288}}
         - {name: operator, secret: {secretName: "synod-operator", defaultMode: 288, optional: true}}
+        - {name: tls, secret: {secretName: "synod-certificate", defaultMode: 288}}
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
@@ -642,7 +672,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "c2f1c8ef1bcbe6dbe6c91ef9f98352ca838fbb117929d6b7d2b9163844345e08"
+    synod/checksum: "db4690cb1c3daa901450abeeb791755d0924119af6df4ee7eb2efde50c67a5cf"
 spec:
   serviceName: "proposer"
   replicas: 2
@@ -661,7 +691,7 @@ spec:
       annotations:
         prometheus.io/path: "/actuator/prometheus"
         prometheus.io/port: "8600"
-        prometheus.io/scheme: "http"
+        prometheus.io/scheme: "https"
         prometheus.io/scrape: "true"
         # A service reads the members' names only when it starts, so another domain must replace the pod.
         synod/cluster-domain: "cluster.local"
@@ -708,22 +738,30 @@ spec:
             - {name: SYNOD_CLUSTER, value: /etc/synod/members/cluster.properties}
             - {name: SYNOD_TOKEN_FILE, value: /etc/synod/operator/operator.token}
             - {name: PAXOS_SECURITY_KEYFILE, value: /etc/synod/cluster/cluster.keys}
+            - {name: SYNOD_CA_FILE, value: /etc/synod/tls/ca.crt}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/tls/tls.crt"}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/tls/tls.key"}
+            - {name: SPRING_SSL_BUNDLE_PEM_SERVER_RELOADONUPDATE, value: "true"}
+            - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_TRUSTSTORE_CERTIFICATE, value: "file:/etc/synod/tls/ca.crt"}
+            - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
+            - {name: SERVER_SSL_BUNDLE, value: server}
+            - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
           # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
           startupProbe:
-            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 300
             terminationGracePeriodSeconds: 30
           # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
-            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 10
             timeoutSeconds: 4
             failureThreshold: 9
             terminationGracePeriodSeconds: 30
           readinessProbe:
-            httpGet: {path: /actuator/health/member, port: http, scheme: HTTP}
+            httpGet: {path: /actuator/health/member, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 4
             failureThreshold: 2
@@ -744,6 +782,7 @@ spec:
             - {name: keys, mountPath: /etc/synod/cluster, readOnly: true}
             - {name: http, mountPath: /etc/synod/http, readOnly: true}
             - {name: operator, mountPath: /etc/synod/operator, readOnly: true}
+            - {name: tls, mountPath: /etc/synod/tls, readOnly: true}
       volumes:
         - {name: data, emptyDir: {}}
         - {name: tmp, emptyDir: {}}
@@ -751,10 +790,11 @@ spec:
         - {name: keys, secret: {secretName: "synod-keys", defaultMode: 288}}
         - {name: http, secret: {secretName: "synod-http", defaultMode: 288}}
         - {name: operator, secret: {secretName: "synod-operator", defaultMode: 288, optional: true}}
+        - {name: tls, secret: {secretName: "synod-certificate", defaultMode: 288}}
 ---
 # Source: synod/templates/secrets.yaml
-# A job makes the keys and tokens that do not exist yet. So they are in no manifest, and outlive the release as the
-# volumes do.
+# A job makes the keys, tokens and certificates that do not exist yet. So they are in no manifest, and outlive the
+# release as the volumes do.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -790,6 +830,11 @@ rules:
       - synod-http
       - synod-operator
       - synod-application
+      - synod-authority
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [get, update]
+    resourceNames: ["synod-certificate"]
 ---
 # Source: synod/templates/secrets.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -846,6 +891,9 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           command: [synod, secrets, create, "synod"]
+          args: [--certificate, "synod-api,synod-api.$(POD_NAMESPACE),synod-api.$(POD_NAMESPACE).svc,synod-api.$(POD_NAMESPACE).svc.cluster.local,*.acceptor,*.acceptor.$(POD_NAMESPACE),*.acceptor.$(POD_NAMESPACE).svc,*.acceptor.$(POD_NAMESPACE).svc.cluster.local,client,client.$(POD_NAMESPACE),client.$(POD_NAMESPACE).svc,client.$(POD_NAMESPACE).svc.cluster.local,*.learner,*.learner.$(POD_NAMESPACE),*.learner.$(POD_NAMESPACE).svc,*.learner.$(POD_NAMESPACE).svc.cluster.local,*.proposer,*.proposer.$(POD_NAMESPACE),*.proposer.$(POD_NAMESPACE).svc,*.proposer.$(POD_NAMESPACE).svc.cluster.local"]
+          env:
+            - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
           terminationMessagePolicy: FallbackToLogsOnError
           resources:
             requests: {cpu: 50m, memory: 128Mi}

@@ -67,7 +67,11 @@ updateStrategy: RollingUpdate
 clusterDomain: cluster.local
 
 tls:
-  # A secret with tls.crt, tls.key and ca.crt, as cert-manager writes it. If it is set, HTTP uses TLS.
+  # HTTP uses TLS unless this is false. While it is not set, the chart refuses to give an existing release another
+  # certificate than it has. deploy/kubernetes/README.md says how a release changes between plain HTTP and TLS.
+  enabled: null
+  # A secret of yours with tls.crt, tls.key and ca.crt, as cert-manager writes it. By default the chart makes an authority,
+  # and a certificate in the secret NAME-certificate.
   secretName: ""
 
 # Accepts the JWTs of an OpenID provider (docs/operate/providers.md). Its other settings go into properties.
@@ -92,6 +96,8 @@ ingress:
   # The namespace of the ingress controller's pods, which the network policies then admit.
   controllerNamespace: ""
   annotations: {}
+  # For the service NAME-api, from which some controllers learn to call the pods by HTTPS.
+  serviceAnnotations: {}
 
 # Lets a drain take only one pod of each role at a time.
 disruptionBudget:

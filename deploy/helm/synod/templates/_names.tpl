@@ -54,6 +54,28 @@ replica: {role: replica, name: {{ include "synod.workloadName" (list . "") | quo
 {{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
+{{/* The secret with the pods' certificate. Is empty if HTTP is plain. */}}
+{{- define "synod.tlsSecret" -}}
+{{- if ne (toString .Values.tls.enabled) "false" }}{{ .Values.tls.secretName | default (printf "%s-certificate" (include "synod.name" .)) }}{{ end }}
+{{- end }}
+
+{{/*
+The names for the certificate that the chart makes, separated by commas. A resolver completes a short name, so each name
+is there in every length. The job's pod fills the namespace in, because Kustomize may change it.
+*/}}
+{{- define "synod.certifiedNames" -}}
+{{- $hosts := list (printf "%s-api" (include "synod.name" .)) }}{{ $names := list }}
+{{- range include "synod.roles" . | fromYaml }}
+{{- $hosts = append $hosts (ternary .name (print "*." .name) (eq .role "client")) }}
+{{- end }}
+{{- range $host := $hosts }}
+{{- range list "" ".$(POD_NAMESPACE)" ".$(POD_NAMESPACE).svc" (print ".$(POD_NAMESPACE).svc." $.Values.clusterDomain) }}
+{{- $names = append $names (print $host .) }}
+{{- end }}
+{{- end }}
+{{- join "," $names }}
+{{- end }}
+
 {{/* The UDP addresses of a role's pods. Takes the list (role, what follows the name of the role's service). */}}
 {{- define "synod.addresses" -}}
 {{- $role := index . 0 }}{{ $suffix := index . 1 }}

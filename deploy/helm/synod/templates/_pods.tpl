@@ -60,7 +60,7 @@ http: {{ $release }}-http
 {{- if not (has $role (list "client" "rollback")) }}
 operator: {{ $release }}-operator
 {{- end }}
-{{- with $root.Values.tls.secretName }}
+{{- with include "synod.tlsSecret" $root }}
 tls: {{ . | quote }}
 {{- end }}
 {{- end }}
@@ -104,7 +104,7 @@ keep the operator's token outside the cluster. The check before a rollback must 
 {{/* The template of a service's pods. Takes the list (root, role). */}}
 {{- define "synod.podTemplate" -}}
 {{- $root := index . 0 }}{{ $role := index . 1 }}{{ $of := list $root $role.role }}{{ $values := $root.Values }}
-{{- $scheme := ternary "HTTP" "HTTPS" (empty $values.tls.secretName) -}}
+{{- $tls := include "synod.tlsSecret" $root }}{{ $scheme := ternary "HTTP" "HTTPS" (empty $tls) -}}
 metadata:
   labels:
     {{- include "synod.roleLabels" $of | nindent 4 }}
@@ -162,7 +162,7 @@ spec:
         {{- end }}
         - {name: SERVER_PORT, value: "{{ $role.http }}"}
         {{- include "synod.commandEnv" $of | nindent 8 }}
-        {{- if $values.tls.secretName }}
+        {{- if $tls }}
         - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_CERTIFICATE, value: "file:/etc/synod/tls/tls.crt"}
         - {name: SPRING_SSL_BUNDLE_PEM_SERVER_KEYSTORE_PRIVATEKEY, value: "file:/etc/synod/tls/tls.key"}
         - {name: SPRING_SSL_BUNDLE_PEM_SERVER_RELOADONUPDATE, value: "true"}
@@ -170,6 +170,9 @@ spec:
         - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
         - {name: SERVER_SSL_BUNDLE, value: server}
         - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
+        {{- else }}
+        {{- /* This is not in the ConfigMap, which a pod of version 0.7.0 would read at a restart, and refuse. */}}
+        - {name: PAXOS_SECURITY_ALLOWPLAINHTTP, value: "true"}
         {{- end }}
         {{- with ($values.jwt).issuer }}
         - {name: PAXOS_SECURITY_JWT_ISSUER, value: {{ quote . }}}

@@ -42,3 +42,26 @@
 {{- end }}
 {{- end }}
 {{- end }}
+
+{{- $tls := include "synod.tlsSecret" . }}
+{{- if and .Values.tls.secretName (not $tls) }}
+{{- fail "tls.secretName has no effect with tls.enabled=false: leave one of the two out" }}
+{{- end }}
+
+{{- /* Applications would lose the cluster, and a rolling update cannot mix pods with and without TLS. */}}
+{{- range $role := omit $roles "client" }}
+{{- with $set := lookup "apps/v1" "StatefulSet" $namespace $role.name }}
+{{- $running := "" }}
+{{- range dig "spec" "template" "spec" "volumes" list $set }}
+{{- if eq .name "tls" }}{{ $running = .secret.secretName }}{{ end }}
+{{- end }}
+{{- $keep := ternary "tls.enabled=false" (print "tls.secretName=" $running) (empty $running) }}
+{{- if eq $running (printf "%s-certificate" (include "synod.name" $)) }}{{ $keep = "tls.enabled=true" }}{{ end }}
+{{- if and (ne (empty $running) (empty $tls)) (dig "status" "readyReplicas" 0 $set) }}
+{{- fail (printf "%s runs %s TLS, and pods with and without TLS cannot call each other. To update without a stop, add --set %s. To change over, see TLS in deploy/kubernetes/README.md" $role.name (ternary "without" "with" (empty $running)) $keep) }}
+{{- end }}
+{{- if and (ne $running $tls) (not $.Values.tls.secretName) (not (kindIs "bool" $.Values.tls.enabled)) }}
+{{- fail (printf "these values would give %s a certificate that its applications do not trust. To keep what it has, add --set %s. To change over, add --set tls.enabled=true" $role.name $keep) }}
+{{- end }}
+{{- end }}
+{{- end }}

@@ -3,7 +3,7 @@
 {{- if and .Values.shortNames (not .Values.tls.secretName) }}
 {{- /*
 Kustomize may put these manifests into any namespace of any domain. A service fills the placeholder in, which a command
-cannot do, and every pod's resolver adds the domain. A certificate needs the full names, though.
+cannot do, and every pod's resolver adds the domain. A certificate of the user's has only the full names, though.
 */}}
 {{- $forServices = ".${POD_NAMESPACE}.svc" }}{{ $forCommands = "" }}
 {{- end }}

@@ -18,7 +18,7 @@ spec:
   podMetricsEndpoints:
     - port: http
       path: /actuator/prometheus
-      {{- with .Values.tls.secretName }}
+      {{- with include "synod.tlsSecret" . }}
       scheme: https
       tlsConfig:
         ca: {secret: {name: {{ quote . }}, key: ca.crt}}

@@ -4,8 +4,9 @@ annotations:
   helm.sh/hook: pre-install,pre-upgrade
   helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 {{- end -}}
-# A job makes the keys and tokens that do not exist yet. So they are in no manifest, and outlive the release as the
-# volumes do.
+{{- $certifies := and (include "synod.tlsSecret" .) (not .Values.tls.secretName) -}}
+# A job makes the keys, tokens and certificates that do not exist yet. So they are in no manifest, and outlive the
+# release as the volumes do.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -26,6 +27,13 @@ rules:
       {{- range list "keys" "client-keys" "http" "operator" "application" }}
       - {{ include "synod.name" $ }}-{{ . }}
       {{- end }}
+  {{- if $certifies }}
+      - {{ include "synod.name" . }}-authority
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [get, update]
+    resourceNames: [{{ include "synod.tlsSecret" . | quote }}]
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -57,6 +65,11 @@ spec:
         - name: secrets
           {{- include "synod.containerFields" (list . (include "synod.reader" . | fromYaml).role) | nindent 10 }}
           command: [synod, secrets, create, {{ include "synod.name" . | quote }}]
+          {{- if $certifies }}
+          args: [--certificate, {{ include "synod.certifiedNames" . | quote }}]
+          env:
+            - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+          {{- end }}
           terminationMessagePolicy: FallbackToLogsOnError
           {{- include "synod.commandResources" . | nindent 10 }}
           volumeMounts:

@@ -22,6 +22,22 @@ paxos:
     # Who may do what over HTTP, and what services show each other: synod token cluster submitter >> tokens
     tokens-file: /etc/synod/tokens
     http-token-file: /etc/synod/cluster.token
+    http-bundle: synod
+
+# Beyond the loopback interface, HTTP needs TLS. docs/operate/keys-and-tokens.md says how to make the files.
+spring:
+  ssl:
+    bundle:
+      pem:
+        synod:
+          keystore:
+            certificate: file:/etc/synod/host.pem
+            private-key: file:/etc/synod/host.key
+          truststore:
+            certificate: file:/etc/synod/ca.pem
+          reload-on-update: true
 
 server:
   address: 0.0.0.0
+  ssl:
+    bundle: synod

@@ -1,5 +1,6 @@
 package io.synod.cli.kubernetes;
 
+import io.synod.cli.keys.CertificateAuthority;
 import io.synod.cli.keys.KeygenCommand;
 import io.synod.cli.keys.TokenCommand;
 import io.synod.cli.shared.CommandFailure;
@@ -9,6 +10,9 @@ import io.synod.cluster.key.HttpToken;
 import io.synod.cluster.key.KeyFile;
 import io.synod.protocol.seal.KeyRing;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,6 +27,7 @@ record ReleaseSecrets(String release) {
 
     private static final String CLUSTER_KEYS = "cluster.keys";
     private static final String CLIENT_KEYS = "client.keys";
+    private static final String AUTHORITY_KEY = "authority.key";
 
     /**
      * Creates the secrets that are missing. A secret that others are derived from is created first, so that a run which
@@ -52,6 +57,48 @@ record ReleaseSecrets(String release) {
                     + entry("operator", HttpRole.OPERATOR, token(api, "operator", say))
                     + entry("application", HttpRole.SUBMITTER, token(api, "application", say));
             create(api, release + "-http", Map.of("tokens", entries, "cluster.token", own + "\n"), say);
+        }
+    }
+
+    /**
+     * Makes the certificate that all pods show, and its authority, unless they exist. A certificate that lacks a name,
+     * or ends within a year, gets a successor from the same authority. That successor keeps the former names, because
+     * running pods may still be called by them.
+     *
+     * @param hosts the names and wildcards by which the pods are called
+     * @param say is told each secret that was written
+     * @throws CommandFailure if the authority is gone while the pods still have its certificate
+     */
+    void provideCertificate(SecretsApi api, List<String> hosts, Instant now, Consumer<String> say) throws IOException {
+        String name = release + "-certificate";
+        String authorityName = release + "-authority";
+        String present = api.read(name, "tls.crt");
+        String secret = api.read(authorityName, AUTHORITY_KEY);
+        if (secret == null) {
+            if (present != null) {
+                throw new CommandFailure(ExitStatus.REFUSED, "the secret " + authorityName + " is missing, and nobody"
+                        + " would trust a new authority: bring it back, or set tls.secretName=" + name
+                        + " to keep that certificate as your own");
+            }
+            secret = CertificateAuthority.make().secret();
+            create(api, authorityName, Map.of(AUTHORITY_KEY, secret), say);
+        }
+        CertificateAuthority authority = CertificateAuthority.parse(secret, "the secret " + authorityName);
+        if (present != null && authority.needsNoRenewal(present, hosts, now)) {
+            return;
+        }
+        List<String> names = new ArrayList<>(hosts);
+        if (present != null) {
+            names.addAll(CertificateAuthority.hostsOf(present));
+        }
+        CertificateAuthority.Pair issued = authority.issue(names, CertificateAuthority.LASTING_DAYS);
+        Map<String, String> files =
+                Map.of("tls.crt", issued.certificate(), "tls.key", issued.key(), "ca.crt", authority.certificate());
+        if (present == null) {
+            create(api, name, files, say);
+        } else {
+            api.replace(name, files);
+            say.accept("renewed the secret " + name);
         }
     }
 

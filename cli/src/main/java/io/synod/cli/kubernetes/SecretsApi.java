@@ -5,6 +5,8 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads and creates the secrets of one namespace through the API of Kubernetes. It never changes a secret. */
+/** Reads and writes the secrets of one namespace through the API of Kubernetes. */
 final class SecretsApi {
 
     private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
@@ -81,6 +83,24 @@ final class SecretsApi {
     void create(String name, Map<String, String> files) throws IOException {
         require(HttpURLConnection.HTTP_CREATED, calls.call(server, path, manifest(name, files).toString(), ANSWER_MAX),
                 "create the secret " + name);
+    }
+
+    /** @throws CommandFailure if the API refuses, as it does if the secret does not exist */
+    void replace(String name, Map<String, String> files) throws IOException {
+        HttpURLConnection put = calls.open(server, path + "/" + name, ANSWER_MAX);
+        put.setRequestMethod("PUT");
+        put.setRequestProperty("Accept", "application/json");
+        put.setRequestProperty("Content-Type", "application/json");
+        put.setDoOutput(true);
+        try (OutputStream body = put.getOutputStream()) {
+            body.write(manifest(name, files).toString().getBytes(StandardCharsets.UTF_8));
+        }
+        int status = put.getResponseCode();
+        try (InputStream error = put.getErrorStream()) {
+            require(HttpURLConnection.HTTP_OK,
+                    new ServiceCalls.Answer(status, error == null ? new byte[0] : error.readAllBytes()),
+                    "replace the secret " + name);
+        }
     }
 
     private static void require(int status, ServiceCalls.Answer answer, String what) {

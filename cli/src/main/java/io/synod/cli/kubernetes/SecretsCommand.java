@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code synod secrets}: makes the keys and tokens of a cluster on Kubernetes, and rotates the keys. */
+/** {@code synod secrets}: makes the secrets of a cluster on Kubernetes, and rotates the keys. */
 @Command(name = "secrets", description = {
         "Makes or rotates the secrets of a cluster on Kubernetes. It runs in a pod.",
         "\"create\" creates the secrets with keys and tokens that do not exist yet. The Helm chart's job runs it.",
@@ -62,15 +63,27 @@ public final class SecretsCommand extends Subcommand {
             description = "how long to wait for the step before (default: 5m)")
     private Duration deadline = Duration.ofMinutes(5);
 
+    @Option(names = "--certificate", paramLabel = "NAME", split = ",",
+            description = "with create: also make an authority and a certificate for these names, or renew a "
+                    + "certificate that lacks one of them or is in its last year")
+    private List<String> certified = new ArrayList<>();
+
     @Override
     protected void execute() throws IOException {
         if (!release.matches("[a-z0-9]([a-z0-9.-]*[a-z0-9])?")) {
             throw new CommandFailure(ExitStatus.USAGE, "RELEASE is '" + release + "'; must be the name of a Helm"
                     + " release, which has lower-case letters, digits, dots and dashes");
         }
+        if (action != Action.create && !certified.isEmpty()) {
+            throw new CommandFailure(ExitStatus.USAGE, "--certificate goes with create; leave it out");
+        }
         ReleaseSecrets secrets = new ReleaseSecrets(release);
         if (action == Action.create) {
-            secrets.createMissing(SecretsApi.ofThisPod(), out()::println);
+            SecretsApi api = SecretsApi.ofThisPod();
+            secrets.createMissing(api, out()::println);
+            if (!certified.isEmpty()) {
+                secrets.provideCertificate(api, certified, Instant.now(), out()::println);
+            }
         } else {
             RotationStep step = RotationStep.valueOf(action.name().toUpperCase(Locale.ROOT));
             out().println(secrets.manifests(step.take(awaitTurn(step))));

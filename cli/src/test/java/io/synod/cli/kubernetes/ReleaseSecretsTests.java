@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.synod.cli.keys.CertificateAuthority;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.key.HttpToken;
@@ -13,9 +14,12 @@ import io.synod.protocol.seal.KeyRing;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,7 +54,11 @@ class ReleaseSecretsTests {
                         stored.size() >= quota ? 403 : stored.putIfAbsent(name, body) == null ? 201 : 409, -1);
                 return;
             }
-            byte[] secret = stored.get(exchange.getRequestURI().getPath().substring(PATH.length() + 1));
+            String name = exchange.getRequestURI().getPath().substring(PATH.length() + 1);
+            if (exchange.getRequestMethod().equals("PUT")) {
+                stored.replace(name, exchange.getRequestBody().readAllBytes());
+            }
+            byte[] secret = stored.get(name);
             exchange.sendResponseHeaders(secret == null ? 404 : 200, 0);
             exchange.getResponseBody().write(secret == null ? new byte[0] : secret);
         }
@@ -83,6 +91,30 @@ class ReleaseSecretsTests {
 
     private String entry(String owner, HttpRole role, String secret) throws IOException {
         return new HttpToken(owner, role, HttpToken.hashOf(file(secret, owner + ".token").strip())).entry();
+    }
+
+    private void certify(String host) throws IOException {
+        new ReleaseSecrets("orders").provideCertificate(api, List.of(host), Instant.now(), _ -> {});
+    }
+
+    @Test
+    @Tag("slow")
+    void aCertificateGainsANameFromTheSameAuthorityAndNeverFromANewOne() throws IOException {
+        certify("*.orders.shop.svc.wrong");
+        String first = file("certificate", "tls.crt");
+        String authority = file("certificate", "ca.crt");
+        certify("*.orders.shop.svc.wrong");
+        assertThat(file("certificate", "tls.crt")).isEqualTo(first);
+
+        certify("*.orders.shop.svc.right");
+
+        assertThat(CertificateAuthority.hostsOf(file("certificate", "tls.crt"))).contains("*.orders.shop.svc.wrong",
+                "*.orders.shop.svc.right", "127.0.0.1").doesNotHaveDuplicates();
+        assertThat(file("certificate", "ca.crt")).isEqualTo(authority).doesNotContain("PRIVATE KEY");
+
+        stored.remove("orders-authority");
+        assertThatThrownBy(() -> certify("another")).hasMessageContaining("orders-authority is missing");
+        assertThat(stored).containsOnlyKeys("orders-certificate");
     }
 
     @Test

@@ -168,6 +168,9 @@ public final class PaxosProperties {
     public static final Property<Boolean> ALLOW_OPEN_HTTP = declare(
             "paxos.security.allow-open-http", NETWORK_AND_SECURITY, new Flag(), "false",
             "Allows HTTP beyond the loopback interface without tokens.");
+    public static final Property<Boolean> ALLOW_PLAIN_HTTP = declare(
+            "paxos.security.allow-plain-http", NETWORK_AND_SECURITY, new Flag(), "false",
+            "Allows HTTP beyond the loopback interface without [TLS](../operate/keys-and-tokens.md#tls).");
     public static final Property<String> HTTP_TOKEN_FILE = declare(
             "paxos.security.http-token-file", NETWORK_AND_SECURITY, new Text(), null,
             "The file with the token that this service sends to other services. The token needs the role submitter.");

@@ -131,7 +131,8 @@ public final class EmbeddedSynod {
 
         /**
          * Makes this member use HTTPS, both as a server and as a client. The context supplies the member's key and the
-         * certificate authorities that the member trusts.
+         * certificate authorities that the member trusts. Beyond the loopback interface, a member that takes or sends
+         * tokens, or whose port is open to all, starts only with TLS or {@code paxos.security.allow-plain-http=true}.
          */
         public Builder tls(SSLContext context) {
             tls = Objects.requireNonNull(context, "tls");

@@ -79,6 +79,7 @@ record ContainerPlan(int acceptors, int proposers, int learners, int clients, Ke
         variables.put("PAXOS_CLUSTER_LEARNERS", addresses("learner", learners));
         variables.put("PAXOS_SECURITY_TOKENS", "test:operator:" + tokenHash);
         variables.put("PAXOS_SECURITY_HTTPTOKENFILE", TOKEN_FILE);
+        variables.put("PAXOS_SECURITY_ALLOWPLAINHTTP", "true");
         return variables;
     }
 

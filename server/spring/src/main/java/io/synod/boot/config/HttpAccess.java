@@ -5,6 +5,7 @@ import io.synod.node.part.HttpTokens;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import org.springframework.core.env.Environment;
 
 /**
@@ -21,10 +22,14 @@ public record HttpAccess(boolean tokens, boolean loopback, boolean tls) {
         return new HttpAccess(HttpTokens.inForce(properties),
                 isLoopback(environment.getProperty("server.address", ""))
                         && isLoopback(environment.getProperty("management.server.address", "127.0.0.1")),
-                environment.getProperty("server.ssl.enabled", Boolean.class, true)
-                        && (environment.containsProperty("server.ssl.bundle")
-                                || environment.containsProperty("server.ssl.key-store")
-                                || environment.containsProperty("server.ssl.certificate")));
+                hasTls(environment, "server"));
+    }
+
+    /** Returns whether the port that is configured under a prefix, such as {@code server}, has TLS of its own. */
+    static boolean hasTls(Environment environment, String prefix) {
+        return environment.getProperty(prefix + ".ssl.enabled", Boolean.class, true)
+                && Stream.of("bundle", "key-store", "certificate")
+                        .anyMatch(source -> environment.containsProperty(prefix + ".ssl." + source));
     }
 
     /** Returns whether an address is one that only this host reaches; an empty one stands for all. */

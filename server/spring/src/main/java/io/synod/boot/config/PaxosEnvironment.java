@@ -1,6 +1,7 @@
 package io.synod.boot.config;
 
 import static io.synod.cluster.property.PaxosProperties.ALLOW_OPEN_HTTP;
+import static io.synod.cluster.property.PaxosProperties.ALLOW_PLAIN_HTTP;
 import static io.synod.cluster.property.PaxosProperties.VERBOSITY;
 
 import io.synod.boot.jwt.JwtSettings;
@@ -66,6 +67,33 @@ public final class PaxosEnvironment implements EnvironmentPostProcessor, Ordered
                     environment.getProperty("management.server.port"), "must be 0 or more, since commands and other"
                             + " nodes need the endpoints; management.endpoints.web.exposure.exclude hides some");
             case SAME -> {}
+        }
+        if (!properties.get(ALLOW_PLAIN_HTTP)) {
+            requireTls(environment);
+        }
+    }
+
+    /** Tokens and values must not cross a network unencrypted. A management port takes the same tokens. */
+    private static void requireTls(Environment environment) {
+        boolean tls = HttpAccess.hasTls(environment, "server");
+        if (!tls) {
+            requireLoopback(environment, "server");
+        }
+        // Spring Boot gives a management port the TLS of the main port, unless that port has settings of its own.
+        boolean inherited = tls && environment.getProperty("management.server.ssl.enabled", Boolean.class, true);
+        if (ManagementPortType.get(environment) == ManagementPortType.DIFFERENT && !inherited
+                && !HttpAccess.hasTls(environment, "management.server")) {
+            requireLoopback(environment, "management.server");
+        }
+    }
+
+    private static void requireLoopback(Environment environment, String prefix) {
+        String address = environment.getProperty(prefix + ".address");
+        if (address != null && !HttpAccess.isLoopback(address)) {
+            throw new ConfigurationException(prefix + ".address", address,
+                    "without TLS it must be the loopback, since anyone on the path could read tokens and values; "
+                            + prefix + ".ssl.bundle turns TLS on, and " + ALLOW_PLAIN_HTTP
+                            + "=true allows plain HTTP at any address, in a network that you trust");
         }
     }
 

@@ -161,7 +161,7 @@ public class HttpConfiguration {
                 log.warn(WARNING);
             } else if (!access.loopback() && !access.tls()) {
                 log.warn("HTTP is not encrypted: anyone who sees the traffic can read tokens and values"
-                        + " (server.ssl.bundle encrypts it)");
+                        + " (paxos.security.allow-plain-http=true; server.ssl.bundle encrypts it)");
             }
         }, () -> {});
     }

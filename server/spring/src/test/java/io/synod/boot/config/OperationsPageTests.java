@@ -45,6 +45,7 @@ class OperationsPageTests {
         ConfigDataEnvironmentPostProcessor.applyTo(environment);
         PaxosKeys.check(environment);
         assertThat(environment.getProperty("server.address")).isEqualTo("0.0.0.0");
+        assertThat(HttpAccess.hasTls(environment, "server")).isTrue();
         return NodeDescription.of(PaxosEnvironment.bind(environment));
     }
 

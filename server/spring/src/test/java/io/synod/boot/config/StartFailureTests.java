@@ -2,7 +2,9 @@ package io.synod.boot.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.synod.cluster.property.ConfigurationException;
 import io.synod.node.part.NodeDescription;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -10,11 +12,15 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -118,9 +124,47 @@ class StartFailureTests {
         StandardEnvironment agreed = new StandardEnvironment();
         agreed.getPropertySources().addFirst(new org.springframework.core.env.MapPropertySource("test",
                 Map.of("paxos.role", "learner", "server.address", "0.0.0.0",
-                        "paxos.security.allow-open-http", "true")));
+                        "paxos.security.allow-open-http", "true", "paxos.security.allow-plain-http", "true")));
         new PaxosEnvironment().postProcessEnvironment(agreed, new SpringApplication());
         assertThat(agreed.getProperty("server.port")).isEqualTo("8800");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            server.address=0.0.0.0                                                               | server
+            server.address=0.0.0.0 paxos.security.allow-plaintext=true                           | server
+            server.address=0.0.0.0 paxos.security.allow-open-http=true                           | server
+            server.address=0.0.0.0 server.ssl.bundle=a server.ssl.enabled=false                  | server
+            management.server.port=0 management.server.address=0.0.0.0                           | management.server
+            management.server.port=0 server.address=0.0.0.0 server.ssl.bundle=a \
+            management.server.ssl.enabled=false                                                  | management.server
+            management.server.port=0 server.address=0.0.0.0 server.ssl.bundle=a                  |
+            management.server.port=0 management.server.address=0.0.0.0 management.server.ssl.bundle=a |
+            management.server.port=0 management.server.address=127.0.0.1 server.address=0.0.0.0 \
+            server.ssl.bundle=a management.server.ssl.enabled=false                              |
+            server.address=0.0.0.0 paxos.security.allow-plain-http=true                          |
+            server.address=127.0.0.1                                                             |
+            """)
+    void plainHttpStaysOnTheLoopbackUnlessThatIsAgreedTo(String settings, @Nullable String refusedPort) {
+        Map<String, Object> properties = new HashMap<>(
+                Map.of("paxos.role", "acceptor", "paxos.security.tokens", "ops:operator:" + "0".repeat(64)));
+        for (String setting : settings.split(" ", -1)) {
+            properties.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
+        }
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources()
+                .addFirst(new org.springframework.core.env.MapPropertySource("test", properties));
+
+        Throwable refusal = catchThrowable(
+                () -> new PaxosEnvironment().postProcessEnvironment(environment, new SpringApplication()));
+
+        if (refusedPort == null) {
+            assertThat(refusal).isNull();
+        } else {
+            assertThat(refusal).isInstanceOf(ConfigurationException.class)
+                    .hasMessageStartingWith(refusedPort + ".address is '0.0.0.0'; without TLS")
+                    .hasMessageContainingAll(refusedPort + ".ssl.bundle", "paxos.security.allow-plain-http=true");
+        }
     }
 
     @Test

@@ -25,7 +25,8 @@ class KubernetesIT {
 
     private static final String SYNOD = "kubectl exec synod-0 -- synod ";
     private static final String ROLLED_OUT = "kubectl rollout status statefulset/synod";
-    private static final String SECRETS = "kubectl get secret synod-keys synod-http -o jsonpath='{..data}'";
+    private static final String SECRETS = "kubectl get secret synod-keys synod-http synod-certificate"
+            + " -o jsonpath='{..data}'";
 
     @TempDir
     private Path directory;
@@ -60,7 +61,7 @@ class KubernetesIT {
         assertThat(printed).contains("\thello\n", "Healthy.", "3 of 3 acceptors vote", "datagrams are sealed",
                 "synod_");
         assertThat(cluster.attempt("kubectl exec synod-0 -- /opt/synod/bin/http 8500 /api/values").output())
-                .contains("no-token");
+                .contains("requires TLS");
     }
 
     private static void upgrade(Kubernetes cluster, KubernetesLoad load) {

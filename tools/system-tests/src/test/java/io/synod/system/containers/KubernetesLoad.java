@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 
 /**
  * An application in a namespace of its own, which writes numbered values through two doors: by datagrams, as the Java
- * library does, and by HTTP without any retry. With TLS, the second door is one connection by URL to the pod
- * {@code synod-1}.
+ * library does, and by HTTP without any retry. With TLS, the second door is one connection by URL: to the service
+ * {@code synod-api} if the chart has made the certificate, and otherwise to the pod {@code synod-1}.
  */
 final class KubernetesLoad implements AutoCloseable {
 
@@ -26,8 +26,12 @@ final class KubernetesLoad implements AutoCloseable {
                 synod submit --deadline 5m >> /tmp/udp 2>> /tmp/failed || sleep 10
             done &
             if [[ -n "${SYNOD_CA_FILE:-}" ]]; then
-              for ((n = 0; ; n++)); do echo "http-$n" 2> /dev/null || break; sleep 0.1; done |
-                synod submit --deadline 5m --url "synods://$POD?ca=$SYNOD_CA_FILE" >> /tmp/http 2>> /tmp/failed &
+              [[ "$SYNOD_CA_FILE" == /tls/ca.crt ]] && host="$POD" || host="$API:$PORT"
+              for ((run = 0; ; run++)); do
+                for ((n = 0; ; n++)); do echo "http-$run-$n" 2> /dev/null || break; sleep 0.1; done |
+                  synod submit --deadline 5m --url "synods://$host?ca=$SYNOD_CA_FILE" >> /tmp/http 2>> /tmp/failed ||
+                  sleep 10
+              done &
               wait
             fi
             post() {
@@ -57,7 +61,9 @@ final class KubernetesLoad implements AutoCloseable {
                   --from-literal=client.keys="$(file secret/synod-client-keys client.keys '| base64decode')" \\
                   --from-literal=application.token="$(file secret/synod-application application.token \\
                     '| base64decode')" \\
-                  --from-literal=trust='[ ! -e /tls/ca.crt ] || export SYNOD_CA_FILE=/tls/ca.crt' \\
+                  --from-literal=ca.crt="$(command kubectl -n %1$s get secret/synod-certificate &> /dev/null &&
+                    file secret/synod-certificate ca.crt '| base64decode')" \\
+                  --from-literal=trust='for f in /*/ca.crt; do [ ! -s $f ] || export SYNOD_CA_FILE=$f; done' \\
                   --from-file=load=/dev/stdin << 'END'
                 %2$sEND
                 """.formatted(cluster.namespace(), SCRIPT));

@@ -46,7 +46,7 @@ class KubernetesMemoryIT {
     void commandsInAPodDoNotGetItsReplicaKilled() {
         try (Kubernetes cluster = new Kubernetes(getClass(), "memory"); KubernetesLoad load = new KubernetesLoad()) {
             // A replica touches all of its heap sooner or later.
-            cluster.helm("--set replicas=1 --set javaOptions=-XX:+AlwaysPreTouch");
+            cluster.helm("--set replicas=1,tls.enabled=false --set javaOptions=-XX:+AlwaysPreTouch");
             cluster.run("kubectl rollout status statefulset/synod");
             load.start(cluster);
             inPod(cluster, FILL);

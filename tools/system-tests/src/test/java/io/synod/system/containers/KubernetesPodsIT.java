@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.system.members.Release;
 import io.synod.system.support.Tags;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,9 @@ class KubernetesPodsIT {
             String version = "synod " + System.getProperty("synod.version");
             assertThat(cluster.run(SYNOD + "--version")).doesNotContain(version);
 
-            cluster.run("helm upgrade synod deploy/helm/synod --reuse-values");
+            assertThat(cluster.attempt("helm upgrade synod deploy/helm/synod --reset-then-reuse-values").output())
+                    .contains("runs without TLS", "--set tls.enabled=false");
+            cluster.run("helm upgrade synod deploy/helm/synod --reuse-values --set tls.enabled=false");
             cluster.run(ROLLED_OUT);
 
             assertThat(cluster.run(SYNOD + "--version")).contains(version);
@@ -49,7 +52,20 @@ class KubernetesPodsIT {
             hangDuringTheShutdown(cluster, load);
             hangDuringTheWait(cluster, load);
             assertThat(failuresBeforeAnyHang).isEmpty();
+
+            changeOverToTls(cluster, load);
         }
+    }
+
+    private static void changeOverToTls(Kubernetes cluster, KubernetesLoad load) {
+        Set<String> acknowledged = load.acknowledged();
+        cluster.run("kubectl scale statefulset/synod --replicas=0");
+        cluster.run("kubectl wait --for=delete --timeout=5m pod/synod-0 pod/synod-1 pod/synod-2");
+        cluster.helm("--set tls.enabled=true" + KubernetesRollbackIT.forceConflicts(cluster));
+        cluster.run(ROLLED_OUT);
+
+        assertThat(cluster.run("kubectl exec synod-0 -- printenv SYNOD_CA_FILE")).contains("ca.crt");
+        assertThat(cluster.run(SYNOD + "tail | cut -f 2").lines()).containsAll(acknowledged);
     }
 
     private static void deleteTwoTogether(Kubernetes cluster, KubernetesLoad load) {

@@ -142,7 +142,7 @@ class KubernetesRollbackIT {
     }
 
     /** Helm 4 needs this option to change a number of pods that kubectl has set. */
-    private static String forceConflicts(Kubernetes cluster) {
+    static String forceConflicts(Kubernetes cluster) {
         return cluster.run("helm rollback --help").contains("--force-conflicts") ? " --force-conflicts" : "";
     }
 

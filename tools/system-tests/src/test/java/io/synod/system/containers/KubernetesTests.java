@@ -46,7 +46,8 @@ class KubernetesTests {
             + "priorityClassName=high,podAnnotations.a=1,topologySpreadConstraints[0].maxSkew=1,"
             + "topologySpreadConstraints[0].topologyKey=z,topologySpreadConstraints[0].whenUnsatisfiable=DoNotSchedule,"
             + "ingress.enabled=true,ingress.host=log.example,ingress.className=c,ingress.tlsSecretName=outer,"
-            + "ingress.controllerNamespace=7,ingress.annotations.a=1,terminationGracePeriodSeconds=2000000";
+            + "ingress.controllerNamespace=7,ingress.annotations.a=1,ingress.serviceAnnotations.b=2,"
+            + "terminationGracePeriodSeconds=2000000";
     private static final Map<String, Class<? extends HasMetadata>> KINDS = Map.of("Service", Service.class,
             "ConfigMap", ConfigMap.class, "ServiceAccount", ServiceAccount.class, "StatefulSet", StatefulSet.class,
             "Deployment", Deployment.class, "PodDisruptionBudget", PodDisruptionBudget.class,
@@ -146,11 +147,38 @@ class KubernetesTests {
         Map<String, JsonNode> objects = objects(TEMPLATE + "--set separateRoles=true");
 
         assertThat(at(objects, "Deployment/orders-client", "").findValuesAsText("secretName"))
-                .containsExactlyInAnyOrder("orders-client-keys", "orders-http");
+                .containsExactlyInAnyOrder("orders-client-keys", "orders-http", "orders-certificate");
         assertThat(at(objects, "StatefulSet/orders-acceptor", "").findValuesAsText("secretName"))
-                .containsExactlyInAnyOrder("orders-keys", "orders-http", "orders-operator");
+                .containsExactlyInAnyOrder("orders-keys", "orders-http", "orders-operator", "orders-certificate");
         assertThat(at(objects, "ConfigMap/orders-members", "/data/cluster.properties").asText())
                 .contains("paxos.cluster.learners=orders-learner-0.orders-learner.shop.svc.cluster.local:7800,");
+    }
+
+    @Test
+    void byDefaultTheJobMakesACertificateForEveryNameAndAllPodsUseIt() throws IOException {
+        Map<String, JsonNode> objects = objects(TEMPLATE + "--set separateRoles=true,backup.claimName=b");
+
+        assertThat(at(objects, "Job/orders-secrets", "/spec/template/spec/containers/0/args/1").asText()
+                .replace("$(POD_NAMESPACE)", "shop").split(",", -1)).contains("orders-api.shop",
+                        "orders-client.shop.svc.cluster.local", "*.orders-acceptor.shop.svc.cluster.local",
+                        "*.orders-proposer.shop.svc", "*.orders-learner");
+        for (String name : List.of("StatefulSet/orders-acceptor", "Deployment/orders-client")) {
+            assertThat(at(objects, name, "").findValuesAsText("scheme")).containsOnly("HTTPS");
+            assertThat(at(objects, name, "").findValuesAsText("name")).contains("SERVER_SSL_BUNDLE");
+        }
+        assertThat(at(objects, "CronJob/orders-backup", "").findValuesAsText("name")).contains("SYNOD_CA_FILE");
+        assertThat(objects.toString()).doesNotContain("ALLOWPLAINHTTP");
+    }
+
+    @Test
+    void plainHttpIsAllowedOnlyInNewPodsAndAnOwnCertificateNeedsNoAuthority() throws IOException {
+        Map<String, JsonNode> plain = objects(TEMPLATE + "--set tls.enabled=false");
+
+        assertThat(at(plain, "StatefulSet/orders", "").findValuesAsText("scheme")).containsOnly("HTTP");
+        assertThat(plain.keySet()).filteredOn(name -> at(plain, name, "").toString().contains("ALLOWPLAINHTTP"))
+                .containsExactly("StatefulSet/orders");
+        assertThat(plain + " " + objects(TEMPLATE + EVERYTHING)).doesNotContain("--certificate", "orders-authority",
+                "orders-certificate");
     }
 
     @Test
@@ -250,12 +278,14 @@ class KubernetesTests {
         assertThat(at(objects, "Ingress/orders-api", "/spec/tls/0/hosts/0").asText()).isEqualTo("log.example");
         assertThat(at(objects, "NetworkPolicy/orders-ingress", "").findValue("kubernetes.io/metadata.name").textValue())
                 .isEqualTo("7");
+        assertThat(at(objects, "Service/orders-api", "/metadata/annotations/b").textValue()).isEqualTo("2");
         assertThat(objects(TEMPLATE)).doesNotContainKeys("Ingress/orders-api", "NetworkPolicy/orders-ingress");
     }
 
     @ParameterizedTest
     @CsvSource({"ingress.enabled=true, needs ingress.host", "enabled=false, condition: synod.enabled",
-            "'ingress.enabled=true,ingress.host=a', needs ingress.controllerNamespace"})
+            "'ingress.enabled=true,ingress.host=a', needs ingress.controllerNamespace",
+            "'tls.enabled=false,tls.secretName=t', leave one of the two out"})
     void aValueThatCannotWorkAloneSaysWhatItNeeds(String values, String need) {
         Commands.Ended helm = shell(TEMPLATE + "--set " + values);
 

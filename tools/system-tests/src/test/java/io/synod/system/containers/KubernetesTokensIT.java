@@ -30,6 +30,7 @@ class KubernetesTokensIT {
             String issuer = cluster.run("""
                     kubectl get --raw /.well-known/openid-configuration | sed 's/.*"issuer": *"\\([^"]*\\)".*/\\1/'""");
             cluster.helm("""
+                    --set tls.enabled=false \
                     --set replicas=1,resources.requests.cpu=100m,jwt.serviceAccounts=true,jwt.issuer=%s \
                     --set 'jwt.subjects.system:serviceaccount:%s:api[0]=write:stream:orders-'"""
                     .formatted(issuer.strip(), cluster.namespace()));

@@ -1,6 +1,7 @@
 package io.synod.embedded.internal.http;
 
 import static io.synod.cluster.property.PaxosProperties.ALLOW_OPEN_HTTP;
+import static io.synod.cluster.property.PaxosProperties.ALLOW_PLAIN_HTTP;
 import static io.synod.cluster.property.PaxosProperties.HTTP_TOKEN_FILE;
 import static io.synod.cluster.property.PaxosProperties.TOKENS_FILE;
 
@@ -15,7 +16,8 @@ import io.synod.udp.address.PeerAddress;
 
 /**
  * Reads from a member's properties who may call the member. A member beyond the loopback that has a cluster key and no
- * tokens answers only the probes of health, and the calls of other learners, whose answers the key seals.
+ * tokens answers only the probes of health, and the calls of other learners, whose answers the key seals. Such a
+ * member needs no TLS, unless it sends a token.
  */
 final class MemberAccess {
 
@@ -23,7 +25,10 @@ final class MemberAccess {
 
     private MemberAccess() {}
 
-    /** @throws ConfigurationException if the tokens are wrong, or nothing guards a port that other hosts reach */
+    /**
+     * @throws ConfigurationException if the tokens are wrong, or a port that other hosts reach is not guarded or not
+     *     encrypted
+     */
     static Guard guard(NodeDescription description, boolean encrypted) {
         PropertyValues properties = description.properties();
         boolean loopback = description.udp().bind().getAddress().isLoopbackAddress();
@@ -38,6 +43,12 @@ final class MemberAccess {
                 && description.layout().learners() > 1) {
             throw HTTP_TOKEN_FILE.refuse(null, "members that ask for tokens and have no cluster key need a token to"
                     + " catch up from each other: tokenFile(...) names its file");
+        }
+        boolean showsSecrets = open || tokens != null || properties.find(HTTP_TOKEN_FILE) != null;
+        if (showsSecrets && !loopback && !encrypted && !properties.get(ALLOW_PLAIN_HTTP)) {
+            throw ConfigurationException.unreadable("HTTP beyond the loopback has no TLS",
+                    "anyone on the path could read tokens and values; tls(...) or synod.embedded.ssl-bundle turns TLS"
+                            + " on, and " + ALLOW_PLAIN_HTTP + "=true allows plain HTTP, in a network that you trust");
         }
         if (open && !loopback) {
             log.warn("HTTP asks for no token: anyone who reaches this member can read the log and change the members");

@@ -82,6 +82,9 @@ public final class Guarded {
     public Map<String, String> environment() {
         Map<String, String> environment = new HashMap<>();
         environment.put("SERVER_ADDRESS", "0.0.0.0");
+        if (scheme.equals("http")) {
+            environment.put("PAXOS_SECURITY_ALLOWPLAINHTTP", "true");
+        }
         environment.put("PAXOS_SECURITY_TOKENSFILE", entries().toString());
         environment.put("PAXOS_SECURITY_HTTPTOKENFILE", tokenFile("submitter").toString());
         environment.put("SYNOD_TOKEN_FILE", tokenFile("operator").toString());
