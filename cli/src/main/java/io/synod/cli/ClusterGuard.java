@@ -5,6 +5,7 @@ import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.OtherCluster;
 import io.synod.cli.remote.AccessOption;
 import io.synod.cli.remote.ClusterOption;
+import io.synod.cli.remote.Roster;
 import io.synod.cli.remote.UrlComparison;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
@@ -102,9 +103,20 @@ record ClusterGuard(ParseResult parsed, Function<String, @Nullable String> envir
                     + DATA + ", or start this one at other ports: ./synod up --port-offset N " + DATA + " "
                     + directory.path());
         }
+        if (other != null && parsed.commandSpec().name().equals("up") && hasAddressesInLog(directory)) {
+            throw new CommandFailure(ExitStatus.REFUSED, other + ". The members of that cluster were changed, so its"
+                    + " log has their addresses, and a copy would call them from any ports. Nothing was done. For a"
+                    + " second cluster, restore a backup with --port-offset N");
+        }
         if (other != null && Set.of("stop", "status").contains(parsed.commandSpec().name())) {
             parsed.commandSpec().commandLine().getErr().println("synod: " + other);
         }
+    }
+
+    /** Asks the processes at a directory's ports. Those of a cluster with another name give no view. */
+    private static boolean hasAddressesInLog(DataDirectory directory) {
+        return Roster.find(ClusterFile.read(directory.planFile()), directory.calls()).members().stream()
+                .anyMatch(member -> !member.view().members().placed().isEmpty());
     }
 
     private static @Nullable ClusterPlan planIn(DataDirectory directory) {

@@ -3,13 +3,13 @@ package io.synod.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cli.SynodCommand;
+import io.synod.cli.remote.StubMember;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.protocol.NodeType;
+import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +31,7 @@ class CopiedDirectoryTests {
 
     @TempDir
     private Path folder;
-    private ServerSocket port;
+    private StubMember member;
     private DataDirectory original;
     private ServiceProcess process;
     private Process shell;
@@ -39,22 +39,23 @@ class CopiedDirectoryTests {
 
     @BeforeEach
     void start() throws IOException {
-        port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        member = new StubMember(0);
+        int port = PeerAddress.parse(member.http()).port();
         original = DataDirectory.of(folder.resolve("the data"));
-        int offset = port.getLocalPort() - NodeType.REPLICA.httpPort(0);
-        original.write(new ClusterPlan("x", 0, 0, 0, 1, offset, null, false));
+        int offset = port - NodeType.REPLICA.httpPort(0);
+        original.write(new ClusterPlan("orders", 0, 0, 0, 1, offset, null, false));
         shell = new ProcessBuilder("sh", "-c", "echo; read line", "sh", "-Dsynod.service=replica-0",
                 "-Dsynod.token=0123abcd", "--spring.config.additional-location=" + original.planFile().toUri(),
-                "--server.port=" + port.getLocalPort()).directory(original.path().toFile()).start();
+                "--server.port=" + port).directory(original.path().toFile()).start();
         assertThat(shell.getInputStream().read()).isEqualTo('\n');
         process = new ServiceProcess(shell.pid(), "0123abcd", shell.info().startInstant().orElseThrow());
         process.write(original.pidFile(REPLICA));
     }
 
     @AfterEach
-    void end() throws IOException {
+    void end() {
         shell.destroyForcibly();
-        port.close();
+        member.close();
     }
 
     private DataDirectory copy(DataDirectory from, String name) throws IOException {
@@ -91,6 +92,17 @@ class CopiedDirectoryTests {
         Files.delete(copy(original, "copy").pidFile(REPLICA));
         assertThat(run(line)).as("%s", said).isEqualTo(ExitStatus.UNREACHABLE.code());
         assertThat(said.toString()).contains("the data (process " + shell.pid() + "). Nothing was done");
+    }
+
+    @Test
+    void aCopyDoesNotStartIfItsLogHasTheAddressesOfTheOriginal() throws IOException {
+        copy(original, "copy");
+        assertThat(run("up --data COPY")).isEqualTo(ExitStatus.FAILED.code());
+        assertThat(said.toString()).contains("use other ports with --port-offset");
+
+        member.knows(2, member).at("/cluster/members").withArrayProperty("placed").add("replica-0");
+        assertThat(run("up --data COPY")).isEqualTo(ExitStatus.REFUSED.code());
+        assertThat(said.toString()).contains("its log has their addresses");
     }
 
     @ParameterizedTest
