@@ -5,11 +5,16 @@ import io.synod.protocol.Digest;
 import io.synod.protocol.stream.Labels;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/** A multiset of values, at eight bytes each. One thread uses it. */
+/** A multiset of values or of their ids, at eight bytes each. One thread uses it. */
 final class Fingerprints {
+
+    /** The documented queries for other event stores write the second of these headers. */
+    private static final List<String> ID_HEADERS = List.of("id", "event-id");
 
     private final long[] sorted;
     private final BitSet taken = new BitSet();
@@ -23,6 +28,21 @@ final class Fingerprints {
     static long of(Labels labels, Bytes value) {
         Labels ordered = new Labels(labels.streams().stream().sorted().toList(), new TreeMap<>(labels.headers()));
         return Digest.of(ordered.attachTo(Bytes.EMPTY)).high() ^ Digest.of(value).low();
+    }
+
+    static boolean hasId(Labels labels) {
+        return ID_HEADERS.stream().anyMatch(labels.headers()::containsKey);
+    }
+
+    /** Returns 64 bits for a value's id. An id counts only with its streams, since each table may count from 1. */
+    static long ofId(Labels labels) {
+        Map<String, String> ids = new TreeMap<>(labels.headers());
+        ids.keySet().retainAll(ID_HEADERS);
+        return Digest.of(new Labels(labels.streams().stream().sorted().toList(), ids).attachTo(Bytes.EMPTY)).high();
+    }
+
+    boolean isEmpty() {
+        return sorted.length == 0;
     }
 
     /** Removes one occurrence, and returns whether there was one. */

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the values of an input in the log as it is now. A value is looked up in the first of its streams by name, which
- * is read once, before the import writes such a value. So an import never finds what it has written itself. One thread
- * uses it.
+ * is read once. One thread uses it.
  */
 final class HeldValues {
 
@@ -42,29 +41,43 @@ final class HeldValues {
 
     /** What the log says about a value. */
     enum Finding {
+        /** The log has the value's id, with the same content. */
         HELD,
+        /** The value has no id, and the log has an equal one. */
+        EQUAL,
+        /** The log has the value's id with another content. */
+        CHANGED,
         /** The log lacks the value, and an erasure may be the cause. An erased value leaves nothing to compare. */
         MAYBE_ERASED,
+        /** The log lacks the value, and retention may be the cause. */
+        MAYBE_DROPPED,
+        /** The log has never had the value. */
         ABSENT,
         /** The token may not read the value's stream, or the log has lost a range. */
         UNREADABLE
     }
 
-    private record Part(Fingerprints values, Set<String> erasedStreams, boolean isReadable) {}
+    /** @param erasedStreams the streams that have lost a value by the erasure of any stream */
+    private record Part(Fingerprints values, Fingerprints ids, Set<String> erasedStreams, boolean isReadable,
+            boolean isComplete) {}
 
     private final Reader reader;
+    private final Set<String> erasures;
+    private final Map<String, Boolean> isCutByStream = new HashMap<>();
     private final Map<String, Part> byStream = new HashMap<>();
     private @Nullable Part whole;
     private long firstInstance = Long.MAX_VALUE;
     private boolean isComplete = true;
     private String problem = "";
 
-    HeldValues(Reader reader) {
+    /** @param erasures the streams that the log has an erasure of */
+    HeldValues(Reader reader, Set<String> erasures) {
         this.reader = reader;
+        this.erasures = erasures;
     }
 
     /** Prefers a learner that has dropped nothing, since one with a small disk holds less than the cluster. */
-    static HeldValues at(Learners learners) {
+    static HeldValues at(Learners learners, Set<String> erasures) {
         return new HeldValues((streams, consumer) -> {
             LogPages pages = new LogPages(learners, streams);
             try {
@@ -73,20 +86,67 @@ final class HeldValues {
                 consumer.dropped();
                 return pages.read(LogId.UNKNOWN, ReadStart.Edge.EARLIEST, consumer);
             }
-        });
+        }, erasures);
     }
 
     /** Looks for a value. Each value of the log is found only once, so equal lines count as different events. */
     Finding take(AtomicAppend.Value value) throws InterruptedException {
-        String stream = streamOf(value.labels());
-        Part part = partOf(stream);
+        Labels labels = value.labels();
+        Part part = partOf(streamOf(labels));
         if (!part.isReadable) {
             return Finding.UNREADABLE;
         }
-        if (part.values.take(Fingerprints.of(value.labels(), value.bytes()))) {
-            return Finding.HELD;
+        if (!part.values.isEmpty()) {
+            boolean isIdHeld = Fingerprints.hasId(labels) && part.ids.take(Fingerprints.ofId(labels));
+            if (part.values.take(Fingerprints.of(labels, value.bytes()))) {
+                return Fingerprints.hasId(labels) ? Finding.HELD : Finding.EQUAL;
+            }
+            if (isIdHeld) {
+                return Finding.CHANGED;
+            }
         }
-        return part.erasedStreams.contains(stream) ? Finding.MAYBE_ERASED : Finding.ABSENT;
+        if (mayBeErased(labels.streams())) {
+            return Finding.MAYBE_ERASED;
+        }
+        return !part.isComplete && mayBeDropped(labels.streams()) ? Finding.MAYBE_DROPPED : Finding.ABSENT;
+    }
+
+    /**
+     * The list of erasures may be stale, so the reads count too. An erased value is missing in each of its streams. So
+     * the erasure of one person leaves no doubt about another, although the two may share a stream.
+     */
+    private boolean mayBeErased(List<String> streams) throws InterruptedException {
+        if (!Collections.disjoint(erasures, streams)) {
+            return true;
+        }
+        for (String stream : streams.stream().sorted().toList()) {
+            Part part = partOf(stream);
+            if (part.isReadable && !part.erasedStreams.contains(stream)) {
+                return false;
+            }
+        }
+        return !streams.isEmpty();
+    }
+
+    /** A read of the whole log does not tell which streams retention has cut, so each stream is asked for. */
+    private boolean mayBeDropped(List<String> streams) throws InterruptedException {
+        for (String stream : streams) {
+            Boolean isCut = isCutByStream.get(stream);
+            if (isCut == null) {
+                Part part = byStream.get(stream);
+                isCut = !(part == null ? read(List.of(stream)) : part).isComplete;
+                isCutByStream.put(stream, isCut);
+            }
+            if (!isCut) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns a stream that is to blame for the finding {@link Finding#MAYBE_ERASED}. */
+    String erasedAmong(Labels labels) {
+        return labels.streams().stream().filter(erasures::contains).findFirst().orElseGet(() -> streamOf(labels));
     }
 
     private static String streamOf(Labels labels) {
@@ -117,13 +177,15 @@ final class HeldValues {
             if (result.hasOmittedErased()) {
                 found.erasedStreams.addAll(streams);
             }
-            return new Part(new Fingerprints(found.values.build()), Set.copyOf(found.erasedStreams), true);
+            return new Part(new Fingerprints(found.values.build()), new Fingerprints(found.ids.build()),
+                    Set.copyOf(found.erasedStreams), true, result.isComplete());
         } catch (Failure e) {
             if (!isLasting(e)) {
                 throw e;
             }
             problem = String.valueOf(e.getMessage());
-            return new Part(new Fingerprints(LongStream.empty()), Set.of(), false);
+            return new Part(new Fingerprints(LongStream.empty()), new Fingerprints(LongStream.empty()), Set.of(), false,
+                    false);
         }
     }
 
@@ -152,6 +214,7 @@ final class HeldValues {
 
         private final Set<String> erasedStreams = new HashSet<>();
         private LongStream.Builder values = LongStream.builder();
+        private LongStream.Builder ids = LongStream.builder();
 
         @Override
         public void value(long instance, int index, ByteBuffer value) {
@@ -170,6 +233,9 @@ final class HeldValues {
         private void add(long instance, Labels labels, Bytes value) {
             try {
                 values.add(Fingerprints.of(labels, value));
+                if (Fingerprints.hasId(labels)) {
+                    ids.add(Fingerprints.ofId(labels));
+                }
                 firstInstance = Math.min(firstInstance, instance);
             } catch (IllegalArgumentException _) {
                 // A writer of datagrams can store labels beyond the limits. No line of an input equals such a value.
@@ -179,6 +245,7 @@ final class HeldValues {
         @Override
         public void dropped() {
             values = LongStream.builder();
+            ids = LongStream.builder();
         }
     }
 }

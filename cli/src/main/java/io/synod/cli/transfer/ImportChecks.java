@@ -1,5 +1,6 @@
 package io.synod.cli.transfer;
 
+import io.synod.answer.ErasureList;
 import io.synod.answer.LogSummary;
 import io.synod.answer.RetentionStatus;
 import io.synod.cli.remote.ClusterAccess;
@@ -8,6 +9,7 @@ import io.synod.cli.remote.LogExtent;
 import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
+import io.synod.cli.transfer.ImportComparison.Choice;
 import io.synod.cli.transfer.ImportInput.Step;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,39 +30,48 @@ final class ImportChecks {
     private final List<JsonCalls> answering;
     private final Supplier<HeldValues> held;
     private final ProgressBar bar;
-    private final Set<String> warned = new HashSet<>();
-    private final int recorded;
-    private final boolean isSeparate;
-    private final ImportComparison comparison;
+    private final Choice choice;
     private final OptionalLong firstBefore;
-    private final @Nullable RetentionRoom room;
+    private @Nullable RetentionRoom room;
 
-    /** Takes the arguments of an {@link ImportComparison}, and warns at once if the retention cannot be checked. */
-    ImportChecks(ClusterAccess access, int recorded, boolean isSeparate, ProgressBar bar) {
-        this(access.answeringLearners(), () -> HeldValues.at(access.learners()), reportedBytes(access), recorded,
-                isSeparate, bar);
+    /** Warns at once if the retention cannot be checked. */
+    ImportChecks(ClusterAccess access, Choice choice, ProgressBar bar) {
+        this(access.answeringLearners(),
+                () -> HeldValues.at(access.learners(), erasedStreams(access.learner(null))), reportedBytes(access),
+                choice, bar);
     }
 
-    ImportChecks(List<JsonCalls> answering, Supplier<HeldValues> held, long reportedBytes, int recorded,
-            boolean isSeparate, ProgressBar bar) {
+    ImportChecks(List<JsonCalls> answering, Supplier<HeldValues> held, long reportedBytes, Choice choice,
+            ProgressBar bar) {
         this.answering = answering;
         this.held = held;
         this.bar = bar;
-        this.recorded = recorded;
-        this.isSeparate = isSeparate;
-        this.comparison = new ImportComparison(held.get(), recorded, isSeparate, this::warnOnce);
+        this.choice = choice;
         this.firstBefore = firstRetained(answering);
         this.room = roomAt(answering, reportedBytes, bar);
     }
 
-    private void warnOnce(String warning) {
-        if (warned.add(warning)) {
-            bar.line(warning);
-        }
+    boolean isSeparate() {
+        return choice.isSeparate();
     }
 
-    boolean isSeparate() {
-        return isSeparate;
+    /** The list also has the erasures whose values retention has dropped. */
+    private static Set<String> erasedStreams(JsonCalls learner) {
+        Set<String> streams = new HashSet<>();
+        String query = "after=0";
+        while (true) {
+            JsonCalls.Answer answer = learner.ask("/api/erasures?" + query, null, ANSWER_MAX);
+            if (!answer.isOk()) {
+                throw new CommandFailure(ExitStatus.FAILED,
+                        learner.name() + " does not list the erasures: " + answer.problem());
+            }
+            ErasureList page = answer.as(ErasureList.class);
+            page.erasures().forEach(erasure -> streams.add(erasure.stream()));
+            if (!page.more()) {
+                return streams;
+            }
+            query = "after=" + page.next() + "&log=" + page.logId();
+        }
     }
 
     private static long reportedBytes(ClusterAccess access) {
@@ -115,41 +126,32 @@ final class ImportChecks {
     }
 
     /**
-     * Gives the warnings of a whole input before any of it is written.
+     * Compares a whole input with the log and with the import's progress.
      *
-     * @throws CommandFailure if retention has no room for what the input would add
+     * @throws CommandFailure if the input is not the one that was imported so far
      */
-    void rehearse(ImportInput input) throws IOException, InterruptedException {
-        RetentionRoom trial = room == null ? null : room.emptied();
-        ImportComparison rehearsal = new ImportComparison(held.get(), recorded, isSeparate, this::warnOnce);
+    ImportComparison compare(ImportInput input, Importer importer) throws IOException, InterruptedException {
+        room = room == null ? null : room.emptied();
+        int recorded = importer.stored();
+        ImportComparison comparison = new ImportComparison(held.get(), recorded, !importer.isNamed(), choice);
         for (Step step = input.next(); step != null; step = input.next()) {
-            Step rest = rehearsal.remainderOf(step);
-            if (trial != null && step.after().values() > recorded) {
-                trial.add(rest);
+            importer.requireSameInput(step);
+            comparison.judge(step, input.linesOfStep());
+            if (room != null && step.after().values() > recorded) {
+                room.add(comparison.remainderOf(step));
             }
             bar.show("measuring", input.values(), ProgressBar.UNKNOWN);
         }
-        String refusal = trial == null ? null : trial.refusal();
+        importer.requireWholeInput(input.values());
+        return comparison;
+    }
+
+    /** @throws CommandFailure if retention has no room for what the compared input would add */
+    void requireRoom() {
+        String refusal = room == null ? null : room.refusal();
         if (refusal != null) {
             throw new CommandFailure(ExitStatus.REFUSED, refusal + "\nnothing was written");
         }
-    }
-
-    /**
-     * Returns what is to be written of the input's next step.
-     *
-     * @throws ImportInput.BadLineException if retention has no room for it
-     */
-    Step admit(Step step) throws ImportInput.BadLineException, InterruptedException {
-        Step rest = comparison.remainderOf(step);
-        if (room != null && step.after().values() > recorded) {
-            room.add(rest);
-            String refusal = room.refusal();
-            if (refusal != null) {
-                throw new ImportInput.BadLineException("line " + step.line() + ": " + refusal, null);
-            }
-        }
-        return rest;
     }
 
     /**
@@ -158,7 +160,7 @@ final class ImportChecks {
      * @param firstWritten the instance of this run's first append
      * @throws CommandFailure if retention has dropped values of the input, or may have
      */
-    String summary(long firstWritten) {
+    String summary(ImportComparison comparison, long firstWritten) {
         OptionalLong first = firstRetained(answering);
         if (first.orElse(0) > Math.min(firstWritten, comparison.firstInstance())) {
             throw new CommandFailure(ExitStatus.GONE, "all values were written, but meanwhile retention has dropped"

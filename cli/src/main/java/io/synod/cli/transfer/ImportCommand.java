@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Parameters;
                 "Appends the values of a file of JSON lines, such as 'synod export' writes, each once and in order.",
                 "A line is like {\"time\":\"2026-12-24T18:00:00Z\", \"streams\":[\"seat-7\"], \"headers\":{\"user\":"
                         + "\"ann\"}, \"value\":\"text\"}. Only the value is required.",
+                "A line is passed over if the log has its header \"id\" with the same content.",
                 "The log records how far the import is. After an interruption, run the same command again."
         })
 public final class ImportCommand extends Subcommand {
@@ -38,23 +40,30 @@ public final class ImportCommand extends Subcommand {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     /** So many characters of a file's name fit into the name of a consumer, in any script. */
     private static final int NAME_CHARS_MAX = 56;
-    private static final int UNKNOWN_TOTAL = -1;
 
     @Mixin
     private AccessOption cluster = new AccessOption();
 
     @Parameters(arity = "0..1", paramLabel = "FILE",
             description = "The file to read, plain or in gzip. All its lines are checked before any is imported. "
-                    + "Default: standard input, which is imported up to its first bad line.")
+                    + "Default: standard input, which is kept in a temporary file until it ends.")
     private @Nullable Path file;
 
     @Option(names = "--name", paramLabel = "NAME",
-            description = "Make this a separate import, which is continued only under the same name. Without it, an "
-                    + "import is recognized by its first value and by the file's name.")
+            description = "Make this a separate import, which adds its lines even if the log has equal ones or their "
+                    + "ids, and is continued only under the same name. Without it, an import is recognized by its "
+                    + "first value and by the file's name.")
     private @Nullable String name;
 
+    @Option(names = "--in-doubt", paramLabel = "refuse|skip|write",
+            description = "What to do with lines that may not be new: those without an id that equal a value of the "
+                    + "log, those whose id the log has with another content, and those whose stream has lost values "
+                    + "by an erasure or by retention. Default: refuse, which names the lines and writes nothing.")
+    private Undecided.Decision inDoubt = Undecided.Decision.REFUSE;
+
     @Option(names = "--dry-run",
-            description = "Check all lines, and show the first values as they would be stored. Write nothing.")
+            description = "Check all lines, show the first values as they would be stored, and compare the input with "
+                    + "the log. Write nothing.")
     private boolean dryRun;
 
     @Option(names = {"-q", "--quiet"}, description = "Show no progress.")
@@ -68,34 +77,36 @@ public final class ImportCommand extends Subcommand {
         }
         Path regular = source != null && Files.isRegularFile(source) ? source : null;
         String known = nameOf(regular);
-        try (ClusterAccess access = dryRun ? cluster.open() : cluster.openToWrite();
+        try (ClusterAccess access = cluster.openToWrite();
                 ProgressBar bar = new ProgressBar(err(),
-                        ProgressBar.Style.of(quiet, Progress.isTerminal()), System::nanoTime)) {
+                        ProgressBar.Style.of(quiet, Progress.isTerminal()), System::nanoTime);
+                InputStream namedPipe = source == null || regular != null ? null : new FileInputStream(source.toFile());
+                ImportSource bytes = regular != null ? ImportSource.of(regular)
+                        : ImportSource.keeping(namedPipe == null ? System.in : namedPipe, temporaryFolder())) {
             int bytesMax = access.valueBytesMax();
+            Supplier<ImportInput> input = () -> new ImportInput(bytes.fromTheStart(), bytesMax);
+            ImportInput checked = input.get();
             if (dryRun) {
-                try (InputStream in = source == null ? System.in : new FileInputStream(source.toFile())) {
-                    DryRun.check(new ImportInput(in, bytesMax), out()::println, bar);
+                DryRun.check(checked, out()::println, bar);
+            } else {
+                while (checked.next() != null) {
+                    bar.show("checking", checked.values(), bytes.part());
                 }
-                return;
+                checked.warnings().forEach(bar::line);
             }
-            int total = regular == null ? UNKNOWN_TOTAL : check(regular, bytesMax, bar);
-            try (InputStream in = source == null ? System.in : new FileInputStream(source.toFile())) {
-                ImportInput input = new ImportInput(in, bytesMax);
-                try {
-                    bar.line(importAll(input, regular, access, known, bar, (activity, values) -> bar.show(
-                            wordFor(activity), values, total > 0 ? (double) values / total : ProgressBar.UNKNOWN)));
-                } finally {
-                    if (regular == null) {
-                        input.warnings().forEach(bar::line);
-                    }
-                }
-                if (input.erased() > 0) {
-                    bar.line("left out as erased: " + ProgressBar.count(input.erased()));
-                }
+            bar.line(importAll(input, checked.values(), access, known, bar));
+            if (checked.erased() > 0) {
+                bar.line("left out as erased: " + ProgressBar.count(checked.erased()));
             }
         } catch (ImportInput.BadLineException e) {
             throw new CommandFailure(ExitStatus.REFUSED, e.getMessage() + "\nnothing was written", e);
         }
+    }
+
+    /** The JVM does not look at this variable by itself. */
+    private static Path temporaryFolder() {
+        String named = System.getenv("TMPDIR");
+        return Path.of(named == null || named.isBlank() ? System.getProperty("java.io.tmpdir") : named);
     }
 
     private String nameOf(@Nullable Path regular) {
@@ -121,34 +132,20 @@ public final class ImportCommand extends Subcommand {
         };
     }
 
-    /** Reads a whole file, and returns how many values it has. */
-    private static int check(Path regular, int bytesMax, ProgressBar bar) throws IOException {
-        try (FileInputStream in = new FileInputStream(regular.toFile())) {
-            ImportInput input = new ImportInput(in, bytesMax);
-            double size = (double) Files.size(regular);
-            while (input.next() != null) {
-                bar.show("checking", input.values(), in.getChannel().position() / size);
-            }
-            input.warnings().forEach(bar::line);
-            return input.values();
-        }
-    }
-
     /** Returns the summary. */
-    private String importAll(ImportInput input, @Nullable Path regular, ClusterAccess access, String known,
-            ProgressBar bar, Importer.Listener listener) throws IOException, InterruptedException {
-        ImportInput.Step first = input.next();
+    private String importAll(Supplier<ImportInput> input, int total, ClusterAccess access, String known,
+            ProgressBar bar) throws IOException, InterruptedException {
+        ImportInput.Step first = total == 0 ? null : input.get().next();
         if (first == null) {
             return "the input has no values";
         }
         try (StreamClient client = new StreamClient(access)) {
             Importer importer = new Importer(targetOf(client),
-                    ImportRecord.of(name == null ? "" : name, first.values()), known, listener);
-            ImportChecks checks = new ImportChecks(access, importer.stored(), name != null, bar);
-            try (InputStream again = regular == null ? null : new FileInputStream(regular.toFile())) {
-                return new ImportRun(importer, checks).complete(first, input,
-                        again == null ? null : new ImportInput(again, access.valueBytesMax()));
-            }
+                    ImportRecord.of(name == null ? "" : name, first.values()), known,
+                    (activity, values) -> bar.show(wordFor(activity), values, (double) values / total));
+            ImportChecks checks = new ImportChecks(access, new ImportComparison.Choice(name != null, inDoubt), bar);
+            ImportRun run = new ImportRun(importer, checks, input);
+            return dryRun ? run.rehearse().forecast() : run.complete();
         }
     }
 

@@ -45,6 +45,7 @@ final class ImportInput {
     private final Doubts doubts = new Doubts();
     private final int appendBytesMax;
     private Iterator<Bytes> batch = Collections.emptyIterator();
+    private final List<Long> linesOfStep = new ArrayList<>();
     private long line;
     private long erased;
     private ImportProgress progress = ImportProgress.NONE;
@@ -64,6 +65,7 @@ final class ImportInput {
     @Nullable
     Step next() throws IOException {
         List<AtomicAppend.Value> values = new ArrayList<>();
+        linesOfStep.clear();
         long first = 0;
         long last = 0;
         long bytes = 0;
@@ -76,6 +78,7 @@ final class ImportInput {
                 } else {
                     first = values.isEmpty() ? line : first;
                     values.add(parsed.toValue());
+                    linesOfStep.add(line);
                     doubts.inspect(line, text, parsed, values.getLast());
                     bytes += values.getLast().bytes().length();
                 }
@@ -148,6 +151,11 @@ final class ImportInput {
             }
         }
         return true;
+    }
+
+    /** Returns the number of each value's line in the latest append. */
+    List<Long> linesOfStep() {
+        return List.copyOf(linesOfStep);
     }
 
     /** Returns how many values the appends so far have had. */

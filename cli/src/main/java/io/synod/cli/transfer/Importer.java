@@ -92,8 +92,9 @@ final class Importer {
         this.record = record;
         this.listener = listener;
         this.name = name;
-        this.isNamed = holderOfName().equals(record.id());
+        // An import takes its name before it writes, so the name is read last.
         this.stored = progressOf(record);
+        this.isNamed = holderOfName().equals(record.id());
     }
 
     /** Returns the id that the name stands for. Throws if that is another import, and it has written values. */
@@ -131,6 +132,48 @@ final class Importer {
         return stored.values();
     }
 
+    /** Returns whether the progress was made under this import's name. */
+    boolean isNamed() {
+        return isNamed;
+    }
+
+    /** Waits while another run of this import writes, and returns whether one has. No step may be under way. */
+    boolean catchUp() throws InterruptedException {
+        ImportProgress found = progressAtRest(progressOf(record));
+        if (found.values() <= stored.values()) {
+            return false;
+        }
+        stored = found;
+        isNamed = holderOfName().equals(record.id());
+        return true;
+    }
+
+    private ImportProgress progressAtRest(ImportProgress latest) throws InterruptedException {
+        ImportProgress found = latest;
+        for (ImportProgress seen = stored; found.values() > seen.values(); found = progressOf(record)) {
+            seen = found;
+            listener.reached(Activity.WAITING, seen.values());
+            target.pause();
+        }
+        return found;
+    }
+
+    /** @throws CommandFailure if a step shows that the input is not the one that was imported so far */
+    void requireSameInput(Step step) {
+        if (step.before().values() < stored.values()) {
+            var _ = isStored(step);
+        }
+    }
+
+    /** @throws CommandFailure if the log has more values of this import than the whole input has */
+    void requireWholeInput(int values) {
+        if (stored.values() > values) {
+            throw refuseOtherInput("the input has " + ProgressBar.count(values)
+                    + ", but an earlier import that began with the same value has written "
+                    + ProgressBar.count(stored.values()) + ". The input is cut off or has changed");
+        }
+    }
+
     /** Returns the instance of the first step that this run has seen decided; {@link Long#MAX_VALUE} if none. */
     long firstInstance() {
         return firstInstance;
@@ -161,11 +204,7 @@ final class Importer {
      */
     void finish(int values) throws InterruptedException {
         flush();
-        if (stored.values() > values) {
-            throw refuseOtherInput("the input has " + ProgressBar.count(values)
-                    + ", but an earlier import that began with the same value has written "
-                    + ProgressBar.count(stored.values()) + ". The input is cut off or has changed");
-        }
+        requireWholeInput(values);
         claimName();
     }
 
@@ -185,8 +224,7 @@ final class Importer {
                 + (isSeparate ? "run the command without --name"
                         : "delete the earlier import's progress, and run the command again:" + delete
                                 + String.join(delete, record.consumers()))
-                + "\nthe import then passes over each event that the log has, if its line has a \"time\" or a header"
-                + " \"id\". It writes all other lines, also those of changed, erased or dropped events";
+                + "\nthe import then passes over each event whose id the log has, and asks about lines in doubt";
     }
 
     private void sendAll() throws InterruptedException {
@@ -245,11 +283,7 @@ final class Importer {
         ImportProgress found = progressOf(record);
         if (outcome instanceof AppendOutcome.Conflicting) {
             // Two imports that both went on would only refuse each other's appends.
-            for (ImportProgress seen = stored; found.values() > seen.values(); found = progressOf(record)) {
-                seen = found;
-                listener.reached(Activity.WAITING, seen.values());
-                target.pause();
-            }
+            found = progressAtRest(found);
         }
         if (found.values() < stored.values()) {
             throw new CommandFailure(ExitStatus.FAILED, "the log now has only " + ProgressBar.count(found.values())

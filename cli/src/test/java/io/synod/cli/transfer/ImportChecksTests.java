@@ -11,10 +11,10 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.udp.address.PeerAddress;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,7 +23,7 @@ class ImportChecksTests {
     /** The second row is a learner of 0.6.0, which names no size. */
     @ParameterizedTest
     @CsvSource({"retainedBytes, 3000000", "other, 2000000"})
-    void theLogsSizeCountsAgainstRetention(String member, int held) throws IOException {
+    void theLogsSizeCountsAgainstRetention(String member, int held) throws Exception {
         try (StubMember learner = new StubMember(0)) {
             learner.serve("/api/retention", exchange -> {
                 boolean isPreview = "age=1s".equals(exchange.getRequestURI().getQuery());
@@ -40,11 +40,14 @@ class ImportChecksTests {
             ReadResult empty = new ReadResult(LogId.UNKNOWN, new LogPosition(1, 0), 1, true, false, false, 0);
             ImportChecks checks = new ImportChecks(
                     List.of(new JsonCalls("learner", PeerAddress.parse(learner.http()), ServiceCalls.plain())),
-                    () -> new HeldValues((_, _) -> empty), 0, 0, false,
+                    () -> new HeldValues((_, _) -> empty, Set.of()), 0,
+                    new ImportComparison.Choice(false, Undecided.Decision.REFUSE),
                     new ProgressBar(new PrintWriter(Writer.nullWriter()), ProgressBar.Style.NONE, () -> 0));
             ImportInput input = new ImportInput(new ByteArrayInputStream("{\"value\":1}\n".getBytes(UTF_8)), 8_192);
 
-            assertThatThrownBy(() -> checks.rehearse(input)).hasMessageContaining("the log holds %,d bytes", held);
+            checks.compare(input, new Importer(new TransferTests.Log(), new ImportRecord(1), "file", (_, _) -> {}));
+
+            assertThatThrownBy(checks::requireRoom).hasMessageContaining("the log holds %,d bytes", held);
         }
     }
 }

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,7 @@ class ImportComparisonTests {
     private boolean isComplete = true;
     private boolean hasErased;
     private boolean isLimited;
+    private Undecided.Decision inDoubt = Undecided.Decision.REFUSE;
 
     private ReadResult read(List<String> streams, LogFeed.Consumer consumer) {
         if (isLimited && streams.isEmpty()) {
@@ -46,12 +48,22 @@ class ImportComparisonTests {
     }
 
     private String run(String lines, int recorded, boolean isSeparate) throws Exception {
-        ImportComparison comparison = new ImportComparison(new HeldValues(this::read), recorded, isSeparate, _ -> {});
+        ImportComparison comparison = new ImportComparison(new HeldValues(this::read, Set.of()), recorded, false,
+                new ImportComparison.Choice(isSeparate, inDoubt));
         ImportInput input = inputOf(lines);
+        for (ImportInput.Step step = input.next(); step != null; step = input.next()) {
+            comparison.judge(step, input.linesOfStep());
+        }
+        if (!comparison.undecided().isEmpty()) {
+            return comparison.undecided().question();
+        }
+        input = inputOf(lines);
         for (ImportInput.Step step = input.next(); step != null; step = input.next()) {
             ImportInput.Step rest = comparison.remainderOf(step);
             assertThat(rest.after()).isEqualTo(step.after());
-            log.addAll(ImportComparison.valuesOf(rest));
+            if (step.after().values() > recorded) {
+                log.addAll(ImportComparison.valuesOf(rest));
+            }
         }
         return comparison.summary();
     }
@@ -62,7 +74,7 @@ class ImportComparisonTests {
 
     private static String rows(int first, int last) {
         return IntStream.rangeClosed(first, last)
-                .mapToObj(i -> "{'time':'2024-03-01T10:00:00Z','streams':['s" + i + "'],'value':" + i + "}\n")
+                .mapToObj(i -> "{'headers':{'id':" + i + "},'streams':['s" + i + "'],'value':" + i + "}\n")
                 .collect(Collectors.joining()).replace('\'', '"');
     }
 
@@ -91,14 +103,22 @@ class ImportComparisonTests {
     }
 
     @Test
-    void whatMayBeDoubledIsSaid() throws Exception {
+    void aNameOrADecisionAddsWhatMayBeDoubled() throws Exception {
         String tick = "{\"headers\":{\"type\":\"Tick\"},\"value\":0}";
         run(rows(1, 1) + tick);
-        assertThat(run(tick)).contains("equal ones: 1 value. Only a line");
-        assertThat(run(rows(1, 1), 0, true)).contains("equal ones: 1 value. With --name");
+        assertThat(run(tick)).contains("line 1: no header");
+        assertThat(run(rows(1, 1) + tick, 0, true)).contains("added by --name", "2 values");
         isLimited = true;
-        assertThat(run(tick)).contains("not compared", "the token is limited");
-        assertThat(values()).isEqualTo("1 0 0 1 0");
+        assertThat(run(tick)).contains("line 1: the log cannot be read", "the token is limited");
+        inDoubt = Undecided.Decision.WRITE;
+        run(tick);
+        assertThat(values()).isEqualTo("1 0 1 0 0");
+    }
+
+    @Test
+    void aLongListOfLinesIsCutOff() throws Exception {
+        hasErased = true;
+        assertThat(run(rows(1, 25).replace("\n", "\n\n"))).contains("lines 1, 3, ", ", 39 and 5 more: ");
     }
 
     @Test
@@ -106,7 +126,8 @@ class ImportComparisonTests {
         run(rows(1, 3));
         log.removeFirst();
         hasErased = true;
-        assertThat(run(rows(1, 4), 3, false)).contains("has 3 of the input's 4", "erased since", "such as s4");
+        inDoubt = Undecided.Decision.WRITE;
+        assertThat(run(rows(1, 4), 3, false)).contains("has 3 of the input's 4", "erased since");
         isComplete = false;
         assertThatThrownBy(() -> run(rows(1, 4), 4, false)).hasMessageContainingAll("3 of the input's 4", "Retention");
         assertThat(values()).isEqualTo("2 3 4");

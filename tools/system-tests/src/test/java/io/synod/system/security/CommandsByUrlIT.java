@@ -131,7 +131,8 @@ class CommandsByUrlIT {
     @Test
     void anImportPassesOverWhatTheLogHasAndCountsWhatWasErased() throws IOException {
         List<String> rows = Stream.of(1, 2, 3)
-                .map(id -> "{\"time\":\"2024-03-01T10:00:00Z\",\"streams\":[\"dump\"],\"value\":\"" + id + "\"}")
+                .map(id -> "{\"time\":\"2024-03-01T10:00:00Z\",\"streams\":[\"dump\"],\"headers\":{\"id\":\"" + id
+                        + "\"},\"value\":\"" + id + "\"}")
                 .toList();
         Files.write(folder.resolve("monday.jsonl"), rows.subList(0, 2));
         Files.write(folder.resolve("tuesday.jsonl"), rows.subList(1, 3));
@@ -141,6 +142,14 @@ class CommandsByUrlIT {
 
         run("erase dump --yes --wait --token-file admin.token").requireOk();
         assertThat(run("import tuesday.jsonl").requireOk().err()).contains("has 0 of the input's 2", "erased since");
+        String again = "{\"streams\":[\"another\"],\"value\":0}\n" + rows.getLast();
+        for (String line : List.of("import", "import --dry-run --token-file viewer.token")) {
+            Synod.Result asked = pipe(again, line);
+            assertThat(asked.err()).contains("line 2: a stream has had an erasure, such as dump");
+            assertThat(asked.exit()).isEqualTo(REFUSED);
+        }
+        assertThat(out("export -s another")).isEmpty();
+        assertThat(pipe(again, "import --in-doubt skip").requireOk().err()).contains("has 1 of the input's 2");
         assertThat(out("export -s dump")).isEmpty();
     }
 
