@@ -96,12 +96,13 @@ class CopiedDirectoryTests {
 
     @Test
     void aCopyDoesNotStartIfItsLogHasTheAddressesOfTheOriginal() throws IOException {
-        copy(original, "copy");
-        assertThat(run("up --data COPY")).isEqualTo(ExitStatus.FAILED.code());
+        // Without stores, the command would begin a new cluster at the default ports.
+        Files.createDirectory(copy(original, "copy").stores());
+        assertThat(run("up --data COPY")).as("%s", said).isEqualTo(ExitStatus.FAILED.code());
         assertThat(said.toString()).contains("use other ports with --port-offset");
 
         member.knows(2, member).at("/cluster/members").withArrayProperty("placed").add("replica-0");
-        assertThat(run("up --data COPY")).isEqualTo(ExitStatus.REFUSED.code());
+        assertThat(run("up --data COPY")).as("%s", said).isEqualTo(ExitStatus.REFUSED.code());
         assertThat(said.toString()).contains("its log has their addresses");
     }
 
