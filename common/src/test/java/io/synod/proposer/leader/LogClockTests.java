@@ -56,6 +56,8 @@ class LogClockTests {
         errorAfter(YEAR, 0, 0);
         errorAfter(YEAR, 0, SILENT);
         assertThat(clock.confirmedMillis(nanos())).isEqualTo(TRUE_MILLIS + nowMillis);
+        // The last readings stay valid for two seconds, and the last comparison for two more.
+        errorAfter(YEAR, SILENT, SILENT);
         errorAfter(YEAR, SILENT, SILENT);
         assertThat(clock.confirmedMillis(nanos())).isZero();
     }

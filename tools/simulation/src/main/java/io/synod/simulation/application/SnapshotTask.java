@@ -210,7 +210,7 @@ final class SnapshotTask<T> implements SnapshotWaiting {
             Answer<Newest> answer = ask(learner -> {
                 Checkpoint newest = learner.part().calls().checkpoints().latest(name);
                 return new Newest.Has(newest.instance(),
-                        Duration.ofMillis(process.shared().events().wallMillis() - newest.timeMillis()));
+                        Duration.ofMillis(learner.log().clock().presentMillis() - newest.timeMillis()));
             });
             return switch (answer) {
                 case Answer.Failed<Newest> refusal when refusal.reason() == Refusal.Reason.NO_STORE ->

@@ -15,10 +15,13 @@ final class AgeCheck {
 
     private AgeCheck() {}
 
-    /** Returns how far a learner's wall clock is ahead: by a year at learner 0, and behind by a year at learner 1. */
+    /**
+     * Returns how far a learner's wall clock is ahead. Learner 0 is a year ahead. Learner 1 is only half a day behind,
+     * since a run begins on the second day of 1970.
+     */
     static long clockErrorMillis(Options options, Host host) {
         return options.cluster().keeping().retention().ageMillisMax() == Long.MAX_VALUE || host.id() > 1 ? 0
-                : TimeUnit.DAYS.toMillis(host.id() == 0 ? 365 : -365);
+                : TimeUnit.HOURS.toMillis(host.id() == 0 ? 365 * 24 : -12);
     }
 
     /**

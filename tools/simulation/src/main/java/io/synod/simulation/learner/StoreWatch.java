@@ -36,6 +36,7 @@ public final class StoreWatch implements TableObserver {
         scheduler.check(() -> around.keepingCheck().cut(host, running.checkpoints().all(), before, first,
                 running.log().last()));
         scheduler.check(() -> around.retentionCheck().cut(host, before, first, running.log().last()));
+        scheduler.check(() -> AgeCheck.cut(around, host, running.log().logId(), before, first, running.log().last()));
     }
 
     @Override

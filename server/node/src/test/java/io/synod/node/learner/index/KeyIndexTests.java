@@ -135,7 +135,7 @@ class KeyIndexTests {
         assertThat(findAll(TINY)).containsKey(key(1));
 
         for (int number = 10; number <= 11; number++) {
-            deliver(addKeyed(new EntryWriter(64), number).timestamp((number - 9) * 25 * hour));
+            deliver(addKeyed(new EntryWriter(64), number).timestamp(hour * 25 * (number - 9)));
             assertThat(findAll(TINY).containsKey(key(1))).isEqualTo(number == 10);
         }
     }

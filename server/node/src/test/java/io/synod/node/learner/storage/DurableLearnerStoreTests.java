@@ -241,7 +241,7 @@ class DurableLearnerStoreTests {
         long begun = 1_800_000_000_000L;
         try (StoreRig rig = StoreRig.openQuick(directory(), minute)) {
             for (int step = 0; step < 4; step++) {
-                rig.logMillis = begun + step * 20_000;
+                rig.logMillis = begun + step * 20_000L;
                 rig.wallMillis = step < 2 ? 1_000 : 2 * begun;
                 rig.append(10, 10);
                 rig.snapshot();
