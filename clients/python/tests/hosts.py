@@ -288,15 +288,17 @@ class MockHost(ThreadingHTTPServer):
                 connection.shutdown(socket.SHUT_RDWR)
 
     def read(self, kind: str, query: dict[str, list[str]]) -> Json:
-        self.reads.append(" ".join([kind, *query.get("from", ()), *(query.keys() & {"linearizable"})]))
+        # Pages are linearizable unless they ask for less, except at a host that does not know the parameter.
+        is_asked = query.get("linearizable", ["true" if self.linearizable == "confirms" else "false"]) == ["true"]
+        self.reads.append(" ".join([kind, *query.get("from", ()), *(["linearizable"] if is_asked else [])]))
         page = self.log.page if kind == "values" else self.log.streams
-        self.requests.append("linearizable" if "linearizable" in query else "page")
-        if self.outdated and "linearizable" not in query:
-            return self.outdated.page(query, None)
-        if "linearizable" not in query or self.linearizable == "ignores":
-            return page(query, self.behind_at or self.frozen_at)
-        if self.linearizable == "refuses":
+        self.requests.append("linearizable" if is_asked else "page")
+        if "linearizable" in query and self.linearizable == "refuses":
             return {"problem": "bad-request", "detail": "there is no parameter 'linearizable'"}
+        if self.outdated and not is_asked:
+            return self.outdated.page(query, None)
+        if not is_asked or self.linearizable == "ignores":
+            return page(query, self.behind_at or self.frozen_at)
         self.has_quorum.wait()
         return {"readIndex": self.log.last} | page(query, None)
 

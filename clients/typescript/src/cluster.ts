@@ -137,6 +137,19 @@ export class Cluster {
     return { log, instance };
   }
 
+  /** Gets a page of what a host has delivered, which needs no quorum. A host of 0.4.0 has no other pages. */
+  async getLocal<P extends Paged>(origin: string, path: string, signal: AbortSignal): Promise<P> {
+    if (performance.now() >= (this.#oldUntil.get(origin) ?? 0)) {
+      try {
+        return await this.get<P>(origin, `${path}&linearizable=false`, signal);
+      } catch (error) {
+        if (!(error instanceof InvalidRequestError && error.message.includes("'linearizable'"))) throw error;
+      }
+      this.#oldUntil.set(origin, performance.now() + OLD_HOST_MILLIS);
+    }
+    return this.get<P>(origin, path, signal);
+  }
+
   /** Gets a page from a host that has all that was acknowledged so far. A host of 0.4.0 needs two requests for it. */
   async getConfirmed<P extends Paged>(origin: string, path: string, signal: AbortSignal): Promise<P> {
     if (performance.now() >= (this.#oldUntil.get(origin) ?? 0)) {

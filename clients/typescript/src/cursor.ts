@@ -190,10 +190,10 @@ export class Cursor {
 
   /** A page without a quorum is of no use if it has no mark, or if its host has not reached the start. */
   async #get(origin: string, path: string, confirms: boolean, signal: AbortSignal): Promise<RawPage> {
-    if (!confirms) return this.cluster.get(origin, path, signal);
+    if (!confirms) return this.cluster.getLocal(origin, path, signal);
     try {
       if (this.mayLag && this.#end === Infinity && this.cluster.erasureMark) {
-        const page = await this.cluster.get<RawPage>(origin, path, signal);
+        const page = await this.cluster.getLocal<RawPage>(origin, path, signal);
         const end = Position.of(page.logId, page.lastInstance + 1, 0);
         if (page.erasureMark && end.compare(this.#next ?? end) >= 0) return page;
       }

@@ -20,7 +20,7 @@ export async function readLast(
     const path = `/api/values?${query.toString()}`;
     const get = async (origin: string, abort: AbortSignal) => end === undefined
       ? cluster.getConfirmed<RawPage>(origin, path, abort)
-      : requireReached(await cluster.get<RawPage>(origin, path, abort), end);
+      : requireReached(await cluster.getLocal<RawPage>(origin, path, abort), end);
     const limits = { deadline: cluster.deadline(), signal };
     const page = await cluster.call('read', limits, (origin, abort) => served(get(origin, abort)));
     end ??= { log: page.logId, instance: page.lastInstance };

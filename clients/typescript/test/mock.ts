@@ -237,10 +237,13 @@ export class MockHost {
       return this.cutOffAt === undefined ? this.log.owners.answer(pathname.split('/')[3] ?? '', call) : undefined;
     }
     if (pathname === '/api/values' && this.readRefusals.length > 0) return this.readRefusals.shift();
-    const isAsked = searchParams.has('linearizable');
+    // Pages are linearizable unless they ask for less, except at a host that does not know the parameter.
+    const isPage = request.method === 'GET' && ['/api/values', '/api/streams'].includes(pathname);
+    const usual = isPage && this.linearizable === 'confirms' ? 'true' : 'false';
+    const isAsked = (searchParams.get('linearizable') ?? usual) === 'true';
     const words = [pathname.replace('/api/', ''), searchParams.get('from'), isAsked && 'linearizable'];
     if (request.method === 'GET') this.reads.push(words.filter(Boolean).join(' '));
-    if (isAsked && this.linearizable === 'refuses') {
+    if (searchParams.has('linearizable') && this.linearizable === 'refuses') {
       return { problem: 'bad-request', detail: "there is no parameter 'linearizable'" };
     }
     if (isAsked && this.linearizable === 'confirms') {

@@ -86,6 +86,17 @@ class Reader:
             raise HostError("the log has not begun yet")
         return Position(log, read_index + 1, 0)
 
+    async def _get_local(self, host: str, query: dict[str, Any]) -> Any:
+        """Returns a page of what a host has delivered, which needs no quorum. A host of 0.4.0 has no other pages."""
+        if monotonic() >= self._cluster.old_until.get(host, 0):
+            try:
+                return await self._cluster.get(host, "/api/values", query | {"linearizable": "false"})
+            except InvalidRequestError as error:
+                if "'linearizable'" not in str(error):
+                    raise
+            self._cluster.old_until[host] = monotonic() + _OLD_HOST_SECONDS
+        return await self._cluster.get(host, "/api/values", query)
+
     async def _get_confirmed(self, host: str, path: str, query: dict[str, Any]) -> tuple[Any, Position]:
         """Returns a page, and the `end` that its host had reached. A host of 0.4.0 needs two requests for that."""
         if monotonic() >= self._cluster.old_until.get(host, 0):
@@ -131,7 +142,7 @@ class Reader:
         query = self._query(start, wait_seconds)
 
         async def attempt(host: str) -> Page:
-            page = await self._cluster.get(host, "/api/values", query)
+            page = await self._get_local(host, query)
             if wait_seconds and not page["values"] and (why := page.get("stopped") or page.get("paused")):
                 raise HostError(why)
             if page["logId"] != end.log:
@@ -198,7 +209,7 @@ class Reader:
 
         async def attempt(host: str) -> tuple[Page, Position]:
             if may_lag:
-                page = await self._cluster.get(host, "/api/values", self._query(start))
+                page = await self._get_local(host, self._query(start))
                 if page.get("erasureMark") and (not isinstance(start, Position) or _has_reached(page, start)):
                     return await self._take(host, start, page, 0), self._end_after(page["logId"], page["lastInstance"])
             asked_at = tick()
@@ -216,7 +227,7 @@ class Reader:
             return {"stream": self._streams, "order": "newest", "from": before, "limit": limit}
 
         async def older(host: str) -> Any:
-            answer = await self._cluster.get(host, "/api/values", query(page["next"]) | {"log": end.log})
+            answer = await self._get_local(host, query(page["next"]) | {"log": end.log})
             if answer["logId"] != end.log:
                 raise OtherLogError("the log was restored during the read; read again")
             if answer["lastInstance"] < page["lastInstance"]:

@@ -38,21 +38,42 @@ export async function read(path, parameters, signal) {
   return { ...body, logId: noteLog(body.logId) };
 }
 
+/** The problems of a learner that cannot confirm that it has all that was acknowledged. */
+const UNCONFIRMED = /:(no-quorum|not-delivered|stopped)$/;
+
+/**
+ * Reads all that was acknowledged, or else what the learner has, since the console is wanted most in an outage. In that case the
+ * answer's doubt is a sentence for the user.
+ *
+ * @param doubt that of an earlier answer, which spares this read the wait for a quorum
+ */
+export async function readOrLocal(path, parameters, signal, doubt) {
+  if (doubt) return { ...await read(path, { ...parameters, linearizable: false }, signal), doubt };
+  try {
+    return await read(path, parameters, signal);
+  } catch (failure) {
+    if (!UNCONFIRMED.test(failure.problem?.type)) throw failure;
+    return readOrLocal(path, parameters, signal, `This learner may lack the latest values: ${failure.problem.detail}.`);
+  }
+}
+
 /**
  * Reads the values before a position, or from it on.
  *
  * @return the values, the newest first; the positions at which older and newer ones continue; whether the log's beginning or its end
- *   was reached; whether retention has dropped what came before the beginning; and why the learner has stopped or paused, if it has
+ *   was reached; whether retention has dropped what came before the beginning; why the learner has stopped or paused, if it has;
+ *   and the doubt of readOrLocal
  */
 export async function readPage(from, backwards, { stream, log }, signal) {
   const values = [];
   // What is delivered during a long search must not fall between this page and the next newer one.
-  const start = from === 'latest' ? (await read('/api/values', { from, log }, signal)).next : from;
+  let page = from === 'latest' ? await readOrLocal('/api/values', { from, log }, signal) : null;
+  const start = page?.next ?? from;
   let next = start;
   let complete = true;
   for (;;) {
-    const page = await read('/api/values',
-      { limit: PAGE - values.length, order: backwards ? 'newest' : 'oldest', from: next, stream, log }, signal);
+    page = await readOrLocal('/api/values',
+      { limit: PAGE - values.length, order: backwards ? 'newest' : 'oldest', from: next, stream, log }, signal, page?.doubt);
     values.push(...page.values);
     next = page.next;
     complete &&= page.complete;
@@ -71,6 +92,7 @@ export async function readPage(from, backwards, { stream, log }, signal) {
         dropped: stream ? !complete : page.firstInstance > 1,
         stopped: page.stopped,
         paused: page.paused,
+        doubt: page.doubt,
       };
     }
   }

@@ -2,7 +2,7 @@
 
 import { onToken } from './access.js';
 import { address, go, link, onAddress, toStream } from './address.js';
-import { read, RETRY_MILLIS } from './history.js';
+import { readOrLocal, RETRY_MILLIS } from './history.js';
 import { clock, visible } from './values.js';
 
 const PAGE = 100;
@@ -41,13 +41,13 @@ export async function listStreams() {
   try {
     let page = { streams: [], next: after };
     // A page may be empty where retention has dropped many streams.
-    do page = await read('/api/streams', { prefix, after: page.next, limit: PAGE }, signal);
+    do page = await readOrLocal('/api/streams', { prefix, after: page.next, limit: PAGE }, signal, page.doubt);
     while (!page.streams.length && page.next);
     next = page.next;
     if (next) earlier.set(next, after);
     $('names').replaceChildren(...page.streams.map(item));
     const none = after ? 'No more streams are here.' : prefix ? 'No stream begins so.' : 'No value has a stream yet.';
-    $('names-state').textContent = [!page.streams.length && none,
+    $('names-state').textContent = [page.doubt ?? (!page.streams.length && none),
       !page.complete && 'Retention has dropped values. A stream that has none left is not listed.'].filter(Boolean).join(' ');
     markOpen();
   } catch (failure) {

@@ -18,7 +18,7 @@ const $ = (id) => document.getElementById(id);
 const instanceOf = (position) => Number(position.split(':')[0]);
 const pause = (millis) => new Promise((done) => { setTimeout(done, millis); });
 const hindrance = (page) => (page.stopped ? `The learner delivers no more: ${page.stopped}`
-  : page.paused && `Nothing is delivered for now: ${page.paused}`);
+  : page.paused ? `Nothing is delivered for now: ${page.paused}` : page.doubt);
 
 export class Stream {
   constructor() {
@@ -163,7 +163,7 @@ export class Stream {
     const { signal } = this.turn;
     try {
       const page = await read('/api/values',
-        { limit: PAGE, wait: 10000, from: this.next, stream: this.stream, log: this.log }, signal);
+        { limit: PAGE, wait: 10000, from: this.next, stream: this.stream, log: this.log, linearizable: false }, signal);
       if (this.paused || signal.aborted) return;
       const restMillis = this.take(page);
       await pause(page.stopped ? STOPPED_REST_MILLIS : restMillis);

@@ -2,7 +2,7 @@
 
 import { address, fragmentOf, go } from './address.js';
 import { onToken } from './access.js';
-import { read, RETRY_MILLIS } from './history.js';
+import { readOrLocal, RETRY_MILLIS } from './history.js';
 import { formatted } from './json.js';
 import { ofObject } from './objects.js';
 import { bytesOf, originalTime, placeOf, streamLink, visible } from './values.js';
@@ -43,7 +43,7 @@ async function load() {
   }
   tell('Reading…');
   try {
-    const page = await read('/api/values', { from: place, limit: 1, log }, signal);
+    const page = await readOrLocal('/api/values', { from: place, limit: 1, log }, signal);
     const value = page.values.find((found) => placeOf(found) === place);
     if (value) {
       show(value);

@@ -31,7 +31,7 @@ public record ValuePage(
                 + " Versions up to 0.6.0 do not say it") @OmitsNull @Nullable Long lastStreamErasure,
         @JsonDoc("Only with stream, and from protocol level 7 on: for the erasureMark of an append that rests on this"
                 + " page") @OmitsNull @Nullable Long erasureMark,
-        @JsonDoc("Only with linearizable=true, which it confirms: all that was acknowledged anywhere before the"
+        @JsonDoc("Absent with linearizable=false. All that was acknowledged anywhere before the"
                 + " request lies at or before this instance") @OmitsNull @Nullable Long readIndex,
         @JsonDoc("Why the learner delivers no more") @OmitsNull @Nullable String stopped,
         @JsonDoc("Why the learner delivers nothing now: it is cut off from the cluster, or its disk is full."

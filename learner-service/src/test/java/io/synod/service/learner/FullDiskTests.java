@@ -30,7 +30,8 @@ class FullDiskTests {
                 "--paxos.transport.port=0", "--server.port=0", "--paxos.learner.storage=durable",
                 "--paxos.learner.data-directory=" + directory, "--paxos.learner.free-bytes-min=1000TB")) {
             String port = service.getEnvironment().getRequiredProperty("local.server.port");
-            await().untilAsserted(() -> assertThat(get(port, "/api/values")).contains("\"paused\":\"" + NEARLY_FULL));
+            await().untilAsserted(() -> assertThat(get(port, "/api/values?linearizable=false"))
+                    .contains("\"paused\":\"" + NEARLY_FULL));
             assertThat(get(port, "/actuator/paxos")).contains("\"detail\":\"" + NEARLY_FULL);
             assertThat(get(port, "/actuator/health")).contains(NEARLY_FULL);
             assertThat(get(port, "/actuator/prometheus")).contains("\npaxos_learner_disk_free_bytes{",

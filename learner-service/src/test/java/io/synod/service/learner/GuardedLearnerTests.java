@@ -179,12 +179,12 @@ class GuardedLearnerTests {
     @Test
     void aStreamGoesOnAfterItsRequestWasJudged() throws Exception {
         HttpResponse<String> stream = HTTP.send(
-                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/values?from=1"))
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/values?linearizable=false"))
                         .header("Accept", "application/x-ndjson").header("Authorization", "Bearer " + READER).build(),
                 HttpResponse.BodyHandlers.ofString());
         assertThat(stream.statusCode()).isEqualTo(200);
         assertThat(stream.headers().firstValue("Content-Type").orElse("")).startsWith("application/x-ndjson");
-        assertThat(status("GET", "/api/values?from=1&wait=50", READER)).isEqualTo(200);
+        assertThat(status("GET", "/api/values?from=1&wait=50&linearizable=false", READER)).isEqualTo(200);
     }
 
     @Test

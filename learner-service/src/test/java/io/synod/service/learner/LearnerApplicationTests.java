@@ -181,8 +181,8 @@ class LearnerApplicationTests {
 
     @Test
     void aPageOfAnAllowedOriginMayReadAnswersAndOneOfAForeignOriginMayNot() throws Exception {
-        HttpResponse<String> allowed =
-                send(HttpRequest.newBuilder().header("Origin", "https://console.example"), "/api/values");
+        HttpResponse<String> allowed = send(HttpRequest.newBuilder().header("Origin", "https://console.example"),
+                "/api/values?linearizable=false");
         assertThat(allowed.headers().firstValue("Access-Control-Allow-Origin")).hasValue("https://console.example");
         assertThat(allowed.headers().firstValue("Access-Control-Expose-Headers").orElse(""))
                 .contains("Synod-Complete", "Synod-Instance", "Synod-Log", "ETag");

@@ -110,8 +110,8 @@ class LearnersDifferTests {
         }
         try (ConfigurableApplicationContext again = start()) {
             requireStopped(again);
-            assertThat(get(again, "/api/values?from=latest").body()).contains("\"stopped\":\"its log is in doubt",
-                    "start it on an empty directory");
+            assertThat(get(again, "/api/values?from=latest&linearizable=false").body())
+                    .contains("\"stopped\":\"its log is in doubt", "start it on an empty directory");
             deliver(again, LAYOUT.acceptor(0), new LearnerRegistered(LOG, 0, 0, true));
             deliver(again, LAYOUT.acceptor(1), new LearnerRegistered(LOG, 0, 0, false));
             for (int acceptor = 0; acceptor < 3; acceptor++) {

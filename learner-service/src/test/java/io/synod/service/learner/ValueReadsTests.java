@@ -53,17 +53,25 @@ class ValueReadsTests {
     private final ReaderBudget budget = new ReaderBudget(64 << 20, Duration.ZERO);
     private final Subscribers subscribers = new Subscribers(log, new LogWatch(log), 1, budget);
     private final MockMvc mvc = mvc(log, subscribers);
+    /** The last instance that the cluster has acknowledged, if that is beyond the learner's log. */
+    private volatile long acknowledged;
 
     private MockMvc mvc(DeliveredLog of, Subscribers readers) {
         return MockService.of(new Binding(ReadApi.VALUES,
-                new ValueReads(of, _ -> catchUp(), readers, ValueReads.IDLE)));
+                new ValueReads(of, _ -> catchUp(of), readers, ValueReads.IDLE)));
     }
 
-    /** Stands for a learner that lacks one instance when it is asked for a read index. */
-    private ReadIndex catchUp() {
-        long instance = log.last() + 1;
-        log.append(Deliveries.of(instance, 2 * instance, "late"));
-        return new ReadIndex(1, new LogId(0xabc), instance);
+    /** Stands for a learner that gets what it lacks only when it is asked for a read index. */
+    private ReadIndex catchUp(DeliveredLog of) {
+        for (long instance = of.last() + 1; instance <= acknowledged; instance++) {
+            of.append(Deliveries.of(instance, 2 * instance, "late"));
+        }
+        return new ReadIndex(1, of.logId(), of.last());
+    }
+
+    private MockMvc withReadIndex(DeliveredLog of, ReadIndex readIndex) {
+        return MockService.of(new Binding(ReadApi.VALUES,
+                new ValueReads(of, _ -> readIndex, new Subscribers(of, new LogWatch(of), 1), ValueReads.IDLE)));
     }
 
     @AfterEach
@@ -100,26 +108,49 @@ class ValueReadsTests {
     }
 
     @Test
-    void aLinearizablePageIsReadAfterItsReadIndexAndNamesIt() throws Exception {
-        mvc.perform(get("/api/values?from=13"))
+    void m11APageIsReadAfterItsReadIndexAndNamesItUnlessItAsksForLess() throws Exception {
+        acknowledged = 13;
+        mvc.perform(get("/api/values?from=13&linearizable=false"))
                 .andExpect(jsonPath("$.values", hasSize(0)))
                 .andExpect(jsonPath("$.readIndex").doesNotExist());
-        mvc.perform(get("/api/values?order=newest&limit=1&linearizable=true"))
+        mvc.perform(get("/api/values?order=newest&limit=1"))
                 .andExpect(jsonPath("$.values[0].value").value("late"))
                 .andExpect(jsonPath("$.readIndex").value(13));
+    }
+
+    @Test
+    void m11LinesWithAnEndHaveAllThatWasAcknowledgedUnlessTheyAskForLess() throws Exception {
+        acknowledged = 13;
+        mvc.perform(get("/api/values?from=13&linearizable=false").accept("application/x-ndjson"))
+                .andExpect(content().string(""));
+        assertThat(mvc.perform(get("/api/values?from=13").accept("application/x-ndjson")).andReturn().getResponse()
+                .getContentAsString()).contains("late");
+    }
+
+    @Test
+    void m11ALearnerThatHasBegunAfterATrimAndHoldsNothingGivesNoEmptyAnswer() throws Exception {
+        DeliveredLog empty = Logs.inMemory(8, 1_000_000);
+        empty.nameLog(new LogId(0xabc));
+        MockMvc late = withReadIndex(empty, new ReadIndex(1, new LogId(0xabc), 500));
+        for (String accept : new String[] {"application/json", "application/x-ndjson"}) {
+            late.perform(get("/api/values").accept(accept)).andExpect(status().isServiceUnavailable())
+                    .andExpect(jsonPath("$.type").value("urn:synod:problem:not-delivered"))
+                    .andExpect(jsonPath("$.firstInstance").exists());
+        }
     }
 
     @Test
     void aPageNamesAnErasureOnlyOnceThatIsDelivered() throws Exception {
         log.erasures().recover(13);
         mvc.perform(get("/api/values")).andExpect(jsonPath("$.lastErasure").value(12));
+        acknowledged = 13;
         mvc.perform(get("/api/values?linearizable=true")).andExpect(jsonPath("$.lastErasure").value(13));
     }
 
     @Test
     void aReadIndexOfAnotherLogConfirmsNoPage() throws Exception {
-        log.nameLog(new LogId(0xdef));
-        mvc.perform(get("/api/values?linearizable=true")).andExpect(status().isServiceUnavailable());
+        withReadIndex(log, new ReadIndex(1, new LogId(0xdef), 12)).perform(get("/api/values"))
+                .andExpect(status().isServiceUnavailable());
     }
 
     @Test

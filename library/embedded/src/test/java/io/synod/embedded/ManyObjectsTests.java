@@ -100,7 +100,8 @@ class ManyObjectsTests {
             members.startAll(node -> node.property("paxos.learner.retention.bytes", "20MB"));
             Log<byte[]> log = members.synod(0).log(Codec.BYTES);
             for (int id = 0; id < 3; id++) {
-                while (members.call(id, "/api/values?limit=1", null).body().contains("\"firstInstance\":1,")) {
+                while (members.call(id, "/api/values?limit=1&linearizable=false", null).body()
+                        .contains("\"firstInstance\":1,")) {
                     IntStream.range(0, 100).mapToObj(_ -> log.append(new byte[100_000])).toList()
                             .forEach(CompletableFuture::join);
                 }

@@ -76,6 +76,7 @@ class SmallMemberTests {
 
     private static void assertHttpRefuses(Members members) throws IOException, InterruptedException {
         for (HttpResponse<String> answer : List.of(members.call(0, "/api/values?from=earliest", null),
+                members.call(0, "/api/values?stream=old", null),
                 members.call(0, "/api/values", null, "Accept", "application/x-ndjson"),
                 members.call(0, "/api/streams", null))) {
             assertThat(answer.statusCode()).isEqualTo(503);

@@ -274,7 +274,8 @@ public final class SynodCluster implements AutoCloseable {
         List<String> lines = new ArrayList<>();
         String from = "earliest";
         while (true) {
-            JsonNode page = JSON.readTree(get(learner, "/api/values?limit=10000&from=" + from).body());
+            JsonNode page =
+                    JSON.readTree(get(learner, "/api/values?linearizable=false&limit=10000&from=" + from).body());
             if (page.path("values").isEmpty()) {
                 return lines;
             }

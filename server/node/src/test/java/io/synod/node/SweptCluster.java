@@ -344,8 +344,10 @@ final class SweptCluster implements AutoCloseable {
         ValuePages pages =
                 new ValuePages(learner().log(), new LogWatch(learner().log()), learner().calls().readIndexes()::await);
         eventually("the stream " + stream, () -> {
-            assertThat(pages.page(Map.of("stream", new String[] {stream}), ReaderBudget.ofService().open("test"))
-                    .values()).as(stream).map(DeliveredValue::value).isEqualTo(expected);
+            Map<String, String[]> query =
+                    Map.of("stream", new String[] {stream}, "linearizable", new String[] {"false"});
+            assertThat(pages.page(query, ReaderBudget.ofService().open("test")).values()).as(stream)
+                    .map(DeliveredValue::value).isEqualTo(expected);
             return true;
         });
     }

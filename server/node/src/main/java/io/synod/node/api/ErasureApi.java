@@ -31,6 +31,7 @@ import io.synod.node.access.Rights;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Request;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.StreamErasures;
 import io.synod.node.report.Remains;
@@ -95,12 +96,18 @@ public final class ErasureApi {
     static final Call LATEST = new Call("GET", "/api/erasures/latest", "readLatestErasure",
             "Ask whether the last erasure is complete")
             .at(LEARNER).revealsNoNames().strict()
-            .describedAs("About the last erasure that this learner has delivered, and all before it. Without one,"
+            .describedAs("About the last erasure that was acknowledged, and all before it. Without one,"
                     + " the instance is 0 and the answer is complete.")
             .curl("curl {learner}/api/erasures/latest")
+            .parameter(ReadApi.LINEARIZABLE)
             .answer(200, "How far the erasure has come", PROGRESS)
-            .problem(503, HAS_STOPPED, STOPPED_DETAIL, STOPPED)
-            .handledBy(served -> request -> request.json(new StreamErasures(served.learner()).latest()));
+            .problem(400, "A parameter is wrong", "linearizable is 'x'; must be true or false", BAD_REQUEST)
+            .problem(503, ReadApi.NO_READ_INDEX, ReadApi.NO_QUORUM_DETAIL, NO_QUORUM, NOT_DELIVERED, STOPPED,
+                    UNAVAILABLE)
+            .handledBy(served -> request -> {
+                ReadApi.awaitReadable(served.learner(), request);
+                request.json(new StreamErasures(served.learner()).latest());
+            });
 
     static final Call ONE = new Call("GET", "/api/erasures/{instance}", "readErasure",
             "Ask whether an erasure is complete")
@@ -120,7 +127,7 @@ public final class ErasureApi {
             .at(LEARNER).limitedByHandler()
             .describedAs("The erasures that this learner has on record, also those whose instances retention has"
                     + " dropped. An application that keeps data of its own asks from time to time, with the next and"
-                    + " the logId of the last answer, and purges what is listed. The call needs no quorum.")
+                    + " the logId of the last answer, and purges what is listed.")
             .curl("curl '{learner}/api/erasures?after=0'")
             .parameter(number(QUERY, "after", "Only the erasures after this instance.").with("minimum", 0)
                     .with("default", 0))
@@ -129,6 +136,7 @@ public final class ErasureApi {
                     .with("default", ErasureReports.LISTED_MAX))
             .parameter(text(QUERY, "log", "The log that after is of. Another log refuses the call, unless it has taken"
                     + " that instance over; list from the beginning then."))
+            .parameter(ReadApi.LINEARIZABLE)
             .answer(200, "A page of erasures", json(ErasureList.class,
                     "{'logId':'0a0b0c0d0e0f1011','erasures':[{'instance':61,'stream':'user-17','before':'52:1',"
                             + "'time':'2026-01-02T03:04:05Z'}],'next':61,'more':false,'complete':true,'gaps':[],"
@@ -137,7 +145,9 @@ public final class ErasureApi {
             .problem(409, "The instance is of another log",
                     "this learner delivers log 0a0b0c0d0e0f1011, but the position belongs to log 1112131415161718",
                     OTHER_LOG)
-            .handledBy(served -> request -> list(new ErasureReports(served.learner()), request));
+            .problem(503, ReadApi.NO_READ_INDEX, ReadApi.NO_QUORUM_DETAIL, NO_QUORUM, NOT_DELIVERED, STOPPED,
+                    UNAVAILABLE)
+            .handledBy(served -> request -> list(served.learner(), request));
 
     static final Call PREVIEW = new Call("GET", "/api/erasures/preview", "previewErasure",
             "Ask what an erasure would remove")
@@ -148,11 +158,14 @@ public final class ErasureApi {
             .parameter(text(QUERY, "stream", "The name of one stream").required().example("user-17"))
             .parameter(text(QUERY, "upTo", "The position of the last value to erase; by default all values.")
                     .with("pattern", "^[0-9]+:[0-9]+$"))
+            .parameter(ReadApi.LINEARIZABLE)
             .answer(200, "What would be removed", json(ErasurePreview.class,
                     "{'values':3,'otherStreams':[{'stream':'seat-7','values':1}],'complete':true}"))
             .problem(400, "The stream is no name or is a prefix, or upTo is no position",
                     "upTo is '52'; must be the position of a value", BAD_REQUEST)
-            .handledBy(served -> request -> preview(new ErasureReports(served.learner()), request));
+            .problem(503, ReadApi.NO_READ_INDEX, ReadApi.NO_QUORUM_DETAIL, NO_QUORUM, NOT_DELIVERED, STOPPED,
+                    UNAVAILABLE)
+            .handledBy(served -> request -> preview(served.learner(), request));
 
     static final Call REMAINS = new Call("GET", "/api/erasures/remains", "listErasureRemains",
             "List what no erasure reaches at this member")
@@ -168,16 +181,19 @@ public final class ErasureApi {
 
     private ErasureApi() {}
 
-    private static void list(ErasureReports reports, Request request) throws IOException {
+    private static void list(LearnerPart learner, Request request) throws IOException, InterruptedException {
         request.requireOnlyDeclared();
+        ReadApi.awaitReadable(learner, request);
+        ErasureReports reports = new ErasureReports(learner);
         Rights rights = request.rights();
         request.json(reports.list(request.number("after"), request.integer("limit"), request.find("log"),
                 stream -> rights.mayRead(Kind.STREAM, stream)));
     }
 
-    private static void preview(ErasureReports reports, Request request) throws IOException {
+    private static void preview(LearnerPart learner, Request request) throws IOException, InterruptedException {
         request.requireOnlyDeclared();
-        request.json(reports.preview(request.text("stream"), request.find("upTo")));
+        ReadApi.awaitReadable(learner, request);
+        request.json(new ErasureReports(learner).preview(request.text("stream"), request.find("upTo")));
     }
 
     private static void erase(StreamErasures erasures, Request request) throws IOException, InterruptedException {

@@ -27,12 +27,15 @@ import io.synod.node.access.Rights;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Parameter;
+import io.synod.node.http.Request;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.reading.ReadPosition;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.StreamPages;
 import io.synod.node.reading.ValuePages;
 import io.synod.node.schema.RecordJson;
 import io.synod.protocol.stream.StreamLimits;
+import java.io.IOException;
 import java.util.List;
 
 /** The calls that read the delivered log. */
@@ -48,10 +51,15 @@ public final class ReadApi {
 
     private static final Parameter SESSION = text(QUERY, "client", "Only the values of this session.")
             .with("pattern", "^[0-9]+/[0-9]+$").example("17/2");
-    private static final Parameter LINEARIZABLE = flag(QUERY, "linearizable",
-            "Only for a page: the learner first waits, for up to " + ReadPosition.PAGE_WAIT_MILLIS + " ms, until it"
-                    + " has all that was acknowledged anywhere before the request. The page confirms that with"
-                    + " readIndex. Versions up to 0.4.0 refuse the parameter.");
+
+    static final Parameter LINEARIZABLE = flag(QUERY, "linearizable",
+            "By default the learner first waits, for up to " + ReadPosition.PAGE_WAIT_MILLIS + " ms, until it has all"
+                    + " that was acknowledged anywhere before the request. With false it answers from what it has"
+                    + " delivered: that needs no quorum, and may lack acknowledged values and erasures.");
+    static final String NO_READ_INDEX = "This learner cannot confirm that it has all that was acknowledged, as at"
+            + " GET /api/position";
+    static final String NO_QUORUM_DETAIL =
+            "within 3000 ms only 1 of the 2 required acceptors told this learner what they accepted";
 
     static final Parameter CONSUMER = text(QUERY, "consumer", "The consumer whose owner reads; only with epoch.");
     static final Parameter EPOCH = number(QUERY, "epoch",
@@ -64,15 +72,16 @@ public final class ReadApi {
             .describedAs("A page of the log, or with Accept: application/x-ndjson a line for each value: a range, or"
                     + " with follow=true the log as it grows. The last line is an object with the member problem if"
                     + " the answer breaks off. Lines have the header Synod-Complete: false if they were to begin with"
-                    + " values that retention has dropped.")
+                    + " values that retention has dropped. A page and a range are linearizable by default, and lines"
+                    + " with follow=true are not.")
             .curl("curl '{learner}/api/values?from=1&limit=10'",
                     "curl -N -H 'Accept: application/x-ndjson' '{learner}/api/values?follow=true'",
                     "curl '{learner}/api/values?stream=booking-17&order=newest&limit=1'")
             .parameter(text(QUERY, "from",
                     "Where to begin: an instance (42), a position (42:7), a time of the log"
                             + " (2026-12-24T18:00:00Z), earliest or latest. By default earliest, with"
-                            + " follow=true or order=newest latest. A page without it begins with what this learner"
-                            + " holds, even if the cluster keeps more.")
+                            + " follow=true or order=newest latest. With linearizable=false, a page without it begins"
+                            + " with what this learner holds, even if the cluster keeps more.")
                     .with("pattern", FROM_PATTERN).example("42:7"))
             .parameter(STREAM)
             .parameter(text(QUERY, "order",
@@ -100,7 +109,7 @@ public final class ReadApi {
                                     + "'number':5,'value':'ab','time':'2026-01-02T03:04:05.678Z',"
                                     + "'streams':['booking-17'],'headers':{'type':'Booked'}}],'next':'43:0',"
                                     + "'firstInstance':1,'lastInstance':42,'complete':true,'erased':false,"
-                                    + "'lastErasure':0}"),
+                                    + "'lastErasure':0,'readIndex':42}"),
                     new Content(ValueLines.MEDIA_TYPE, JsonSchemas.StreamLine.class,
                             "{'instance':42,'index':7,'session':'17/2','number':5,'value':'ab',"
                                     + "'logId':'0a0b0c0d0e0f1011'}"))
@@ -123,10 +132,9 @@ public final class ReadApi {
             .problem(500, "This learner cannot read what it stored at the position any more",
                     "instances 42 to 44 are lost at every learner; the log continues at 45", DAMAGED)
             .withMembers("{'damagedInstance':42,'damagedFrom':42,'continuesAt':45,'lost':true}")
-            .problem(503, "A linearizable page got no position, as at GET /api/position; or the read needs the"
-                    + " beginning, and this learner holds less than the cluster. Ask another learner.",
-                    "within 3000 ms only 1 of the 2 required acceptors told this learner what they accepted",
-                    NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
+            .problem(503, NO_READ_INDEX + "; or the read needs the beginning, and this learner holds less than the"
+                    + " cluster. Ask another learner.",
+                    NO_QUORUM_DETAIL, NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
             .handledBy(served -> new ValueReads(served.learner().log(), served.learner().calls().readIndexes()::await,
                     served.subscribers(), ValueReads.IDLE));
 
@@ -195,8 +203,7 @@ public final class ReadApi {
     static final Call STREAMS = new Call("GET", "/api/streams", "listStreams", "List the streams")
             .at(LEARNER).limitedByHandler()
             .describedAs("A page of the streams that have a retained value, each with the position and the time of"
-                    + " its last value. The page covers all that this learner had delivered when the request came."
-                    + " With linearizable=true it covers all that was acknowledged anywhere.")
+                    + " its last value. The page covers all that was acknowledged before the request.")
             .curl("curl '{learner}/api/streams?prefix=booking-&limit=10'")
             .parameter(text(QUERY, "prefix",
                     "Only the streams whose names begin so. One asterisk at the end is ignored.").example("booking-"))
@@ -210,7 +217,7 @@ public final class ReadApi {
                     json(StreamPages.Page.class,
                             "{'streams':[{'name':'booking-17','position':'42:7','time':'2026-01-02T03:04:05.678Z'}],"
                                     + "'next':'booking-17','logId':'0a0b0c0d0e0f1011','lastInstance':42,"
-                                    + "'complete':true}"))
+                                    + "'complete':true,'readIndex':42}"))
             .problem(400, "A parameter is wrong, or not known", "limit is '0'; must be between 1 and 1000",
                     BAD_REQUEST)
             .problem(500, "This learner cannot read an instance, so it does not know all streams",
@@ -234,12 +241,16 @@ public final class ReadApi {
             .describedAs("Each named position, how far it is behind at this learner, its owner and its last failure."
                     + " POST /api/appends moves consumers.")
             .curl("curl {learner}/api/consumers")
+            .parameter(LINEARIZABLE)
             .answer(200, "The consumers",
                     json(ConsumerList.class,
                             "{'logId':'0a0b0c0d0e0f1011','consumers':[{'name':'billing','position':'42:8',"
                                     + "'movedAt':'2026-01-02T03:04:05.678Z','instancesBehind':3,'valuesBehind':17,"
                                     + "'retained':true,'retentionUsed':0.001}]}"))
+            .problem(400, "A parameter is wrong", "linearizable is 'x'; must be true or false", BAD_REQUEST)
+            .problem(503, NO_READ_INDEX, NO_QUORUM_DETAIL, NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)
             .handledBy(served -> request -> {
+                awaitReadable(served.learner(), request);
                 ConsumerList all = served.learner().calls().consumers().list();
                 Rights rights = request.rights();
                 request.json(new ConsumerList(all.logId(), served.learner().calls().failureMessages().shown(
@@ -250,4 +261,11 @@ public final class ReadApi {
     static final List<Call> ALL = List.of(VALUES, WEB_SOCKET, POSITION, STREAMS, CONSUMERS);
 
     private ReadApi() {}
+
+    /** Waits until a learner has all that was acknowledged, unless {@link #LINEARIZABLE} asks for less. */
+    static void awaitReadable(LearnerPart learner, Request request) throws IOException, InterruptedException {
+        if (request.find(LINEARIZABLE.name()) == null || request.flag(LINEARIZABLE.name())) {
+            var unused = ReadPosition.awaitReadable(learner.calls().readIndexes()::await, learner.log());
+        }
+    }
 }

@@ -12,12 +12,14 @@ import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadParameters;
+import io.synod.node.reading.ReadPosition;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.ValueMaker;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.schema.RecordJson;
 import io.synod.node.sharing.Resource;
+import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -60,20 +62,26 @@ final class ValueLines extends ValueMaker {
     private long takenNumber;
     private @Nullable OutputStream out;
 
-    ValueLines(Request request, DeliveredLog log, long idleNanos) {
+    /** Waits for the read index of a linearizable read. */
+    ValueLines(Request request, DeliveredLog log, ReadPosition.Source readIndexes, long idleNanos)
+            throws InterruptedException {
         this.request = request;
         this.log = log;
         this.idleNanos = idleNanos;
         ReadParameters given = new ReadParameters(request.query(), "from", "stream", "to", "limit", "follow", "client",
-                "log", "consumer", "epoch");
-        boolean follow = given.flag("follow");
-        // A log that grows faster than it is read would have no end.
-        long to = given.number("to", follow ? Long.MAX_VALUE : log.last(), 1, Long.MAX_VALUE);
-        this.cursor = new ReadCursor(log, given.read(follow ? ReadStart.Edge.LATEST : ReadStart.Edge.EARLIEST), false);
+                "log", "linearizable", "consumer", "epoch");
+        boolean follow = given.flag("follow", false);
+        long to = given.number("to", Long.MAX_VALUE, 1, Long.MAX_VALUE);
+        ReadRequest read = given.read(follow ? ReadStart.Edge.LATEST : ReadStart.Edge.EARLIEST);
         this.left = given.number("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE);
+        if (given.flag("linearizable", !follow)) {
+            var unused = ReadPosition.awaitReadable(readIndexes, log);
+        }
+        // A log that grows faster than it is read would have no end.
+        this.lastInstance = follow ? to : Math.min(to, log.last());
+        this.cursor = new ReadCursor(log, read, false);
         cursor.fence().admitDelivered();
         cursor.requireSameLog();
-        this.lastInstance = follow ? to : Math.min(to, log.last());
         this.writtenNanos = System.nanoTime();
     }
 

@@ -20,6 +20,7 @@ public final class ValueReads implements Handler {
     public static final Duration IDLE = Duration.ofSeconds(15);
 
     private final DeliveredLog log;
+    private final ReadPosition.Source readIndexes;
     private final ValuePages pages;
     private final Subscribers subscribers;
     private final Duration idle;
@@ -27,6 +28,7 @@ public final class ValueReads implements Handler {
     /** @param idle after at most this time without a value, a stream writes an empty line */
     public ValueReads(DeliveredLog log, ReadPosition.Source readIndexes, Subscribers subscribers, Duration idle) {
         this.log = log;
+        this.readIndexes = readIndexes;
         this.pages = new ValuePages(log, subscribers.watch(), readIndexes);
         this.subscribers = subscribers;
         this.idle = idle;
@@ -36,7 +38,7 @@ public final class ValueReads implements Handler {
     public void answer(Request request) throws IOException, InterruptedException {
         String accept = request.exchange().requestHeader("Accept");
         if (accept != null && accept.contains(ValueLines.MEDIA_TYPE)) {
-            new ValueLines(request, log, idle.toNanos()).answer(subscribers);
+            new ValueLines(request, log, readIndexes, idle.toNanos()).answer(subscribers);
             return;
         }
         try (ReaderBudget.Hold hold = request.openHold(subscribers.budget())) {

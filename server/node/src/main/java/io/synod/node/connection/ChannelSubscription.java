@@ -48,7 +48,7 @@ public record ChannelSubscription(Channel channel, String id, Object application
             throw ProblemException.overloaded("the readers of this connection have not taken "
                     + (STALLED_BYTES_MAX >> 20) + " MiB that were sent to them; close the readers that are not used");
         }
-        Subscription asked = subscribers.admit(read, given.flag("progress") || read.object() != null);
+        Subscription asked = subscribers.admit(read, given.flag("progress", false) || read.object() != null);
         Holds place = new Holds(request.share());
         place.take(Resource.SUBSCRIPTIONS, 1);
         ChannelSubscription socket =

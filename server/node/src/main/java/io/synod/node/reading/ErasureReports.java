@@ -39,7 +39,7 @@ public record ErasureReports(LearnerPart learner) {
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /**
-     * Lists the erasures after an instance. It needs no quorum, since the list is wanted most when a cluster is lost.
+     * Lists the erasures after an instance, as far as this learner has delivered them.
      *
      * @param limit from 1 to {@link #LISTED_MAX}; null for that maximum
      * @param logId names the log that {@code after} is of; null for this one

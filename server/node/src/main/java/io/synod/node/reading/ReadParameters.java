@@ -168,10 +168,10 @@ public final class ReadParameters {
     }
 
     /** A yes or no. */
-    public boolean flag(String name) {
+    public boolean flag(String name, boolean otherwise) {
         String text = text(name);
         return switch (text) {
-            case null -> false;
+            case null -> otherwise;
             case "true", "" -> true;
             case "false" -> false;
             default -> throw wrong(name, text, "true or false");

@@ -1,8 +1,10 @@
 package io.synod.node.reading;
 
 import io.synod.answer.JsonDoc;
+import io.synod.answer.ProblemType;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.call.ReadIndexes;
+import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogId;
 import java.util.Map;
@@ -21,7 +23,7 @@ public record ReadPosition(String log, long instance) {
     public static final long WAIT_MILLIS_DEFAULT = 10_000;
     public static final long WAIT_MILLIS_MAX = 60_000;
 
-    /** A linearizable page waits so long for its read index. Its caller had better ask another learner then. */
+    /** A linearizable read waits so long for its read index. Its caller had better ask another learner then. */
     public static final long PAGE_WAIT_MILLIS = 3_000;
 
     /** Gives read indexes, as {@link ReadIndexes#await(long)} does. */
@@ -31,9 +33,25 @@ public record ReadPosition(String log, long instance) {
         ReadIndex await(long waitMillis) throws InterruptedException;
     }
 
-    /** Waits for a read index if a page is to be {@code linearizable}, and returns null otherwise. */
-    static @Nullable ReadIndex awaitIfAsked(Source source, ReadParameters given) throws InterruptedException {
-        return given.flag("linearizable") ? source.await(PAGE_WAIT_MILLIS) : null;
+    /**
+     * Waits until a log has all that was acknowledged anywhere before the call (rule M11).
+     *
+     * @return the read index that the log has reached
+     * @throws ProblemException if the log does not get there in time
+     */
+    public static ReadIndex awaitReadable(Source source, DeliveredLog log) throws InterruptedException {
+        try {
+            ReadIndex readIndex = source.await(PAGE_WAIT_MILLIS);
+            // A learner that begins after a trim has passed the trimmed instances, although its log is still empty.
+            if (log.last() < readIndex.instance()) {
+                throw ProblemException.unavailable(ProblemType.NOT_DELIVERED, "this learner holds nothing yet, but"
+                        + " the log reaches instance " + readIndex.instance() + "; ask another learner");
+            }
+            return readIndex;
+        } catch (ProblemException e) {
+            // Callers learn a learner's first instance from a page, or from any refusal of one.
+            throw e.with("firstInstance", log.first());
+        }
     }
 
     /** Returns the instance that confirms a page of a log, or null without a read index. */

@@ -59,24 +59,25 @@ public record StreamPages(DeliveredLog log, StreamIndex index) {
             @JsonDoc("The page shows the log up to this instance") long lastInstance,
             @JsonDoc("False if retention has dropped values. A stream without a retained value is not"
                     + " listed") boolean complete,
-            @JsonDoc("Only with linearizable=true, which it confirms: all that was acknowledged anywhere before the"
+            @JsonDoc("Absent with linearizable=false. All that was acknowledged anywhere before the"
                     + " request lies at or before this instance") @OmitsNull @Nullable Long readIndex,
             @JsonDoc("Why the learner delivers no more") @OmitsNull @Nullable String stopped,
             @JsonDoc("Why the learner delivers nothing now: it is cut off from the cluster, or its disk is full."
                     + " Another learner may have more") @OmitsNull @Nullable String paused) {}
 
     /**
-     * Returns the page that a query asks for. It covers all that this learner had delivered when it was asked.
+     * Returns the page that a query asks for. Unless the query asks for less, it covers all that was acknowledged.
      *
-     * @throws ProblemException if the query is wrong, or the index does not cover the log in time
+     * @throws ProblemException if the query is wrong, or the read index or the index of streams is not there in time
      * @throws RecordDamagedException if a retained instance cannot be read, so that its streams are not known
      */
     public Page page(Map<String, String[]> query, Rights rights, ReadPosition.Source readIndexes)
             throws InterruptedException {
         ReadParameters given = new ReadParameters(query, "prefix", "after", "limit", "linearizable");
-        ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
+        ListRequest request = given.list();
+        ReadIndex readIndex = given.flag("linearizable", true) ? ReadPosition.awaitReadable(readIndexes, log) : null;
         boolean wasComplete = admit(log);
-        StreamList list = list(given.list(), rights, INDEX_WAIT);
+        StreamList list = list(request, rights, INDEX_WAIT);
         LogId logId = log.logId();
         return new Page(list.streams().stream().map(StreamPages::summary).toList(), nextOf(list), logId.toString(),
                 list.lastInstance(), admit(log) && wasComplete, ReadPosition.confirmation(readIndex, logId),

@@ -49,14 +49,16 @@ public record ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source r
         ReadParameters given = new ReadParameters(query, "from", "stream", "order", "limit", "wait", "client", "log",
                 "linearizable", "consumer", "epoch");
         boolean backwards = given.isNewestFirst();
-        ReadRequest request = given.read(backwards ? ReadStart.Edge.LATEST : ReadStart.Edge.HELD);
+        boolean isLinearizable = given.flag("linearizable", true);
+        ReadRequest request = given.read(
+                backwards ? ReadStart.Edge.LATEST : isLinearizable ? ReadStart.Edge.EARLIEST : ReadStart.Edge.HELD);
         if (backwards && (given.text("wait") != null || request.session() != null)) {
             throw ProblemException.badRequest("order=newest takes neither wait nor client");
         }
         int limit = (int) given.number("limit", LIMIT_DEFAULT, 1, LIMIT_MAX);
         long waitMillis = given.number("wait", 0, 0, WAIT_MILLIS_MAX);
         // The start and the log's id are judged afterwards, since a learner that is behind would get both wrong.
-        ReadIndex readIndex = ReadPosition.awaitIfAsked(readIndexes, given);
+        ReadIndex readIndex = isLinearizable ? ReadPosition.awaitReadable(readIndexes, log) : null;
         ReadCursor cursor = new ReadCursor(log, request, backwards);
         cursor.requireSameLog();
         cursor.fence().admitDelivered();

@@ -90,7 +90,8 @@ class PartialLogTests {
         assertSentElsewhere("order", "newest");
         assertThat(page("from", timeOf(11)).values()).hasSize(10);
         assertThat(page("order", "newest", "limit", "3").values()).hasSize(3);
-        assertThat(page().complete()).isFalse();
+        assertSentElsewhere();
+        assertThat(page("linearizable", "false").complete()).isFalse();
 
         kept = 10;
         assertThat(page("from", "earliest").complete()).isFalse();

@@ -51,12 +51,13 @@ class ErrorsIT {
      * CheckpointHandlersTests and ValueReadsTests provoke what needs a full or damaged disk, StreamListTests an
      * index that is not ready, and ReplicaApplicationTests a probe that is down and a service that is locked down.
      * StreamErasuresTests provokes what needs a learner that has stopped, and BackupsTests a file that is damaged after
-     * its check. OpenApiIT provokes the rest.
+     * its check. ReadsWithoutAQuorumTests provokes those of reads that get no read index. OpenApiIT provokes the rest.
      */
     private static final Set<String> ELSEWHERE = Set.of("PUT /api/checkpoints/{instance} 507", "GET /api/values 500",
             "POST /api/values 409", "GET /actuator/backup/{path} 404", "GET /actuator/health/{group} 503",
             "GET /api/checkpoints/latest 412", "GET /api/checkpoints/{instance} 412", "GET /api/streams 500",
             "GET /api/streams 503", "GET /api/erasures/latest 503", "GET /api/erasures/{instance} 503",
+            "GET /api/erasures 503", "GET /api/erasures/preview 503", "GET /api/consumers 503",
             "POST /api/erasures 404", "POST /api/retention 404", "GET /api/retention 409",
             "GET /actuator/backup/{path} 409", "POST /api/consumers/delete 409");
     /**
@@ -178,6 +179,7 @@ class ErrorsIT {
         expect("GET /api/values 409", get(cluster, LEARNER, "/api/values?log=00000000000000ff"), "00000000000000ff");
         expect("GET /api/streams 400", get(cluster, LEARNER, "/api/streams?limit=1001"),
                 "limit is '1001'; must be between 1 and 1000");
+        expect("GET /api/consumers 400", get(cluster, LEARNER, "/api/consumers?linearizable=x"), "true or false");
         expect("GET /api/position 400", get(cluster, LEARNER, "/api/position?wait=0"),
                 "wait is '0'; must be between 1 and 60000");
     }
@@ -198,6 +200,8 @@ class ErrorsIT {
                 "00000000000000ff");
         expect("GET /api/erasures/preview 400", get(cluster, LEARNER, ERASURES + "/preview?stream=s&upTo=52"),
                 "must be the position of a value");
+        expect("GET /api/erasures/latest 400", get(cluster, LEARNER, ERASURES + "/latest?linearizable=x"),
+                "true or false");
         expect("GET /api/erasures/{instance} 400", get(cluster, LEARNER, ERASURES + "/x"),
                 "instance is 'x'; must be a whole number");
     }
@@ -383,8 +387,7 @@ class ErrorsIT {
             expect("POST /api/appends 504", append.join(), "may be decided");
             expect("GET /api/position 503", get(cluster, LEARNER, "/api/position?wait=100"),
                     "only 1 of the 2 required acceptors told this learner what they accepted");
-            expect("GET /api/values 503", get(cluster, LEARNER, "/api/values?linearizable=true"),
-                    "only 1 of the 2 required");
+            expect("GET /api/values 503", get(cluster, LEARNER, "/api/values"), "only 1 of the 2 required");
             expect("POST /api/erasures 503", json(cluster, LEARNER, ERASURES, ERASURE), "only 1 of the 2 required");
             expect("POST /api/retention 503", json(cluster, LEARNER, RETENTION, "{\"age\":\"unlimited\"}"),
                     "only 1 of the 2 required");

@@ -149,7 +149,8 @@ class StuckConsumersIT {
         try {
             // Within this time the learner asks its peer for the message that it lacks.
             for (long end = System.nanoTime() + Duration.ofMillis(1_500).toNanos(); System.nanoTime() - end < 0;) {
-                assertThat(CompletableFuture.runAsync(() -> cluster.get(WATCHED, "/api/consumers").requireStatus(200)))
+                assertThat(CompletableFuture
+                        .runAsync(() -> cluster.get(WATCHED, "/api/consumers?linearizable=false").requireStatus(200)))
                         .succeedsWithin(Duration.ofSeconds(2));
             }
         } finally {

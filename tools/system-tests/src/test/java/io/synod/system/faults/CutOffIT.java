@@ -69,7 +69,8 @@ class CutOffIT {
 
             try (DatagramDrop _ = DatagramDrop.to(cluster.udpPort("replica-0"))) {
                 assertThat(cutOff).succeedsWithin(TOLD_MAX).asString().startsWith("1013 it is cut off");
-                assertThat(cluster.get("replica-0", "/api/values").text()).contains("\"before\"", "\"paused\"");
+                assertThat(cluster.get("replica-0", "/api/values?linearizable=false").text()).contains("\"before\"",
+                        "\"paused\"");
                 assertThat(cluster.submit("replica-1", "after", "after").status()).isEqualTo(201);
 
                 assertThat(next(reader)).isEqualTo("after");

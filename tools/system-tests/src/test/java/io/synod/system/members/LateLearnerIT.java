@@ -147,6 +147,6 @@ class LateLearnerIT {
     }
 
     private static long first(ProcessCluster cluster, String learner) {
-        return cluster.get(learner, "/api/values?from=latest&limit=1").json().path("firstInstance").asLong();
+        return cluster.get(learner, "/api/values?from=latest&linearizable=false").json().path("firstInstance").asLong();
     }
 }

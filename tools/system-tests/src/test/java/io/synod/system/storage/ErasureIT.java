@@ -254,7 +254,7 @@ class ErasureIT {
     }
 
     private static JsonNode latest(ProcessCluster cluster, String learner) {
-        return cluster.get(learner, "/api/erasures/latest").requireStatus(200).json();
+        return cluster.get(learner, "/api/erasures/latest?linearizable=false").requireStatus(200).json();
     }
 
     private static void awaitComplete(ProcessCluster cluster, String learner) {

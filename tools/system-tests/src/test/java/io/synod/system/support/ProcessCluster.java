@@ -301,7 +301,7 @@ public final class ProcessCluster implements AutoCloseable {
         List<String> lines = new ArrayList<>();
         String from = String.valueOf(first);
         while (true) {
-            JsonNode page = get(service, "/api/values?limit=10000&from=" + from).json();
+            JsonNode page = get(service, "/api/values?linearizable=false&limit=10000&from=" + from).json();
             if (page.path("values").isEmpty()) {
                 return lines;
             }

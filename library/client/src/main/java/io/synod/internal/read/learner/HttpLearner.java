@@ -45,14 +45,21 @@ public final class HttpLearner extends CalledLearner {
     @Override
     public long firstInstance() throws IOException {
         // The problem that says that a position is gone has this member too.
-        return JsonObject.parse(calls.call(address, "/api/values?limit=1", null, ANSWER_MAX).body())
-                .get("firstInstance", Long.class);
+        return JsonObject.parse(localPage("limit=1").body()).get("firstInstance", Long.class);
     }
 
     @Override
     public LogEnd end() throws IOException {
-        JsonObject page = JsonObject.parse(get("/api/values?from=latest&limit=1"));
+        JsonObject page = JsonObject.parse(bodyOf(localPage("from=latest&limit=1")));
         return new LogEnd(page.logId("logId"), page.get("lastInstance", Long.class));
+    }
+
+    /** Asks for a page of what this learner has, which needs no quorum. */
+    private ServiceCalls.Answer localPage(String query) throws IOException {
+        ServiceCalls.Answer answer = endpoint.call("/api/values?" + query + "&linearizable=false", null, ANSWER_MAX);
+        // A learner of 0.4.0 refuses the parameter, and has no other pages.
+        return answer.status() == HttpURLConnection.HTTP_BAD_REQUEST
+                ? endpoint.call("/api/values?" + query, null, ANSWER_MAX) : answer;
     }
 
     @Override

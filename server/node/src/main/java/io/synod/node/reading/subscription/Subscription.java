@@ -22,6 +22,7 @@ public record Subscription(ReadCursor cursor, boolean progress) {
     public static Subscription of(Map<String, String[]> query, DeliveredLog log) {
         ReadParameters given = new ReadParameters(query, "from", "stream", "client", "log", "progress", "ticket",
                 "consumer", "epoch");
-        return new Subscription(new ReadCursor(log, given.read(ReadStart.Edge.LATEST), false), given.flag("progress"));
+        return new Subscription(new ReadCursor(log, given.read(ReadStart.Edge.LATEST), false),
+                given.flag("progress", false));
     }
 }

@@ -134,7 +134,7 @@ final class PowerCuts {
     }
 
     private long firstKept(int replica) {
-        return get(replica, "/api/values?limit=1").at("/values/0/instance").asLong(0);
+        return get(replica, "/api/values?limit=1&linearizable=false").at("/values/0/instance").asLong(0);
     }
 
     private JsonNode get(int replica, String path) {

@@ -26,19 +26,14 @@ public final class PageReads extends HttpReads {
             return;
         }
         Read asked = cursor.ask();
-        Mark end = learner.position();
         JsonNode page;
         do {
-            page = learner.page(cursor, limit());
+            page = learner.defaultPage(cursor, limit());
             ReaderCalls.givePage(cursor, page);
         } while (!ReaderCalls.isLast(page));
-        // A learner that has restarted since it told the position may not have delivered that far again.
-        if (end.log().equals(cursor.next().log())
-                && page.required("lastInstance").asLong() + 1 >= end.place().instance()) {
-            cursor.endedLinearizable(asked);
-            if (User.draw(3) == 0) {
-                readBackwards(learner, cursor);
-            }
+        cursor.endedLinearizable(asked);
+        if (User.draw(3) == 0) {
+            readBackwards(learner, cursor);
         }
     }
 

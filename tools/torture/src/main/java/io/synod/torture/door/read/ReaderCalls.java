@@ -40,8 +40,13 @@ public record ReaderCalls(User user, Entrance learner, LogStarts.@Nullable Begin
         return new ReaderCalls(user, Http.choose(user.context.endpoints.readers(), User.draw(Integer.MAX_VALUE)));
     }
 
-    /** Returns the page at a cursor. Each of the further parameters begins with an ampersand. */
+    /** Returns the page at a cursor, as the learner has it. Each of the further parameters begins with an ampersand. */
     public JsonNode page(Cursor cursor, String parameters) throws IOException, InterruptedException {
+        return defaultPage(cursor, parameters + "&linearizable=false");
+    }
+
+    /** Returns a page as {@link #page} does, but leaves it to the default that the page is linearizable. */
+    JsonNode defaultPage(Cursor cursor, String parameters) throws IOException, InterruptedException {
         return Http.parse(get("/api/values?" + cursor.query() + parameters, "application/json", cursor.next()));
     }
 

@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 public final class WholeLogDoor implements Door {
 
     private static final int PAGE_VALUES_MAX = 2_000;
-    private static final String EARLIEST = "/api/values?limit=1";
+    private static final String EARLIEST = "/api/values?limit=1&linearizable=false";
     /** A learner in one of these states has stopped for good, and neither a new log nor new members explain that. */
     private static final Set<String> FAILED = Set.of("BELOW_TRIM", "HASH_DIFFERS", "TWO_VALUES", "STORE_FAILED");
 
