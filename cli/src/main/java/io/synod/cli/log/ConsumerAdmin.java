@@ -6,6 +6,7 @@ import io.synod.answer.ConsumerOwnership;
 import io.synod.answer.Problem;
 import io.synod.answer.ProblemType;
 import io.synod.answer.ValuePage;
+import io.synod.cli.remote.CatchUp;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.LogExtent;
@@ -42,7 +43,16 @@ final class ConsumerAdmin {
 
     /** Returns the answer that holds the {@link ConsumerList}. */
     JsonCalls.Answer list() throws InterruptedException {
+        catchUp();
         return withMessages(() -> get(PATH));
+    }
+
+    /** Without this, a learner of 0.7.0 would answer the next read from what it has. */
+    private void catchUp() {
+        CatchUp outcome = CatchUp.at(learner);
+        if (outcome.answer().status() == HttpURLConnection.HTTP_UNAVAILABLE) {
+            throw new CommandFailure(ExitStatus.FAILED, learner.name() + " " + outcome.doubt());
+        }
     }
 
     /** Returns the answer that holds a {@link ConsumerOwnership}. */
@@ -221,6 +231,7 @@ final class ConsumerAdmin {
 
     /** A learner resolves the words and the time, and refuses what it has not retained. */
     private LogPosition placeOf(String text) {
+        catchUp();
         JsonCalls.Answer answer =
                 askWhereKept("/api/values?limit=1&from=" + URLEncoder.encode(text, StandardCharsets.UTF_8));
         if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {

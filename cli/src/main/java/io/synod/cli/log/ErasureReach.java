@@ -3,6 +3,7 @@ package io.synod.cli.log;
 import io.synod.answer.ErasurePreview;
 import io.synod.answer.ErasureRemains;
 import io.synod.cli.cluster.DataDirectory;
+import io.synod.cli.remote.CatchUp;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.protocol.LogPosition;
@@ -33,7 +34,8 @@ record ErasureReach(ClusterAccess access) {
         String path = "/api/erasures/preview?stream=" + URLEncoder.encode(stream, StandardCharsets.UTF_8)
                 + (upTo == null ? "" : "&upTo=" + upTo);
         for (JsonCalls learner : access.answeringLearners()) {
-            ErasurePreview preview = learner.tryGet(path, PREVIEW_MAX).ifOk(ErasurePreview.class);
+            ErasurePreview preview = CatchUp.tryAt(learner).isConfirmed()
+                    ? learner.tryGetLocal(path, PREVIEW_MAX).ifOk(ErasurePreview.class) : null;
             if (preview != null) {
                 return preview;
             }

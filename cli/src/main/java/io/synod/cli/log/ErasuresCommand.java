@@ -2,6 +2,7 @@ package io.synod.cli.log;
 
 import io.synod.answer.ErasureList;
 import io.synod.cli.remote.AccessOption;
+import io.synod.cli.remote.CatchUp;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.CommandFailure;
@@ -9,6 +10,7 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
 import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.property.Ranges;
+import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Objects;
@@ -24,7 +26,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
         description = {
                 "Lists the erasures in the order of the log, also those that retention has dropped.",
                 "Each line has the erasure's instance, its time, the stream, and the position before which the "
-                        + "stream's values are erased, separated by tabs or as a JSON object."
+                        + "stream's values are erased, separated by tabs or as a JSON object.",
+                "Without a quorum, the command prints what the learner has, and ends with status 1."
         })
 public final class ErasuresCommand extends Subcommand {
 
@@ -52,6 +55,8 @@ public final class ErasuresCommand extends Subcommand {
     }
 
     private void print(JsonCalls rest) {
+        // The list is wanted most when a cluster is lost, so it is printed without a quorum too.
+        CatchUp catchUp = CatchUp.at(rest);
         String query = "after=" + after;
         ErasureList page;
         do {
@@ -67,13 +72,19 @@ public final class ErasuresCommand extends Subcommand {
         if (page.inherited() > 0) {
             warn("the list lacks erasures of a former log that this log has yet to repeat: " + page.inherited());
         }
-        if (page.stale() != null) {
-            warn("the list may lack the latest erasures: " + page.stale());
+        if (!catchUp.isConfirmed()) {
+            throw new CommandFailure(ExitStatus.FAILED,
+                    "the list may lack the latest erasures, since " + rest.name() + " " + catchUp.doubt());
         }
     }
 
     private static ErasureList page(JsonCalls rest, String query) {
-        JsonCalls.Answer answer = rest.ask("/api/erasures?" + query, null, ANSWER_MAX);
+        JsonCalls.Answer answer;
+        try {
+            answer = rest.getLocal("/api/erasures?" + query, ANSWER_MAX);
+        } catch (IOException e) {
+            throw rest.unreachable(e);
+        }
         if (answer.isOk()) {
             return answer.as(ErasureList.class);
         }

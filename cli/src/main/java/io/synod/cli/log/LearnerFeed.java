@@ -131,7 +131,7 @@ final class LearnerFeed implements AutoCloseable {
     }
 
     private static boolean delivers(JsonCalls other) {
-        ValuePage page = other.tryGet("/api/values?from=latest", ANSWER_MAX).ifOk(ValuePage.class);
+        ValuePage page = other.tryGetLocal("/api/values?from=latest", ANSWER_MAX).ifOk(ValuePage.class);
         return page != null && page.paused() == null;
     }
 

@@ -1,6 +1,7 @@
 package io.synod.cli.log;
 
 import io.synod.answer.ValuePage;
+import io.synod.cli.remote.CatchUp;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
@@ -38,14 +39,30 @@ final class LogPrinter implements LogFeed.Consumer {
     private static final String PAUSED = "delivers nothing for now: ";
     /** A learner that restarts may break a connection or two. After so many in a row, something else is wrong. */
     private static final int BREAKS_MAX = 5;
+    /** A learner whose log ends before the read index gets so long to bring more. */
+    private static final long SHORT_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+    /** Where printing ends. */
+    enum End {
+        /** After all that was acknowledged before the printer began (rule M11). */
+        ACKNOWLEDGED,
+        /** After all that the learner has delivered. */
+        LOCAL,
+        /** Nowhere: the printer waits for more. */
+        NONE
+    }
 
     /**
      * What the user chose.
      *
-     * @param follow whether to wait for more at the end
      * @param limit how many values to print at most
      */
-    record Options(boolean follow, long limit, ValueFormat format) {}
+    record Options(End end, long limit, ValueFormat format) {
+
+        boolean follow() {
+            return end == End.NONE;
+        }
+    }
 
     /** A value that is to be printed. */
     record Value(long instance, int index, SessionId session, long number, Bytes bytes, long millis, Labels labels,
@@ -72,7 +89,10 @@ final class LogPrinter implements LogFeed.Consumer {
     /** The last value for the sink. The limit splits no append, whose values share a session and a number. */
     private @Nullable Value last;
 
+    private long readIndex;
     private boolean atEnd;
+    /** When the learner has sent all that it had, if that was less than the read index and nothing has come since. */
+    private @Nullable Long shortSinceNanos;
     private boolean answered;
     /**
      * Counts the connections that ended since the learner last sent something, and for which the learner gave no
@@ -108,6 +128,9 @@ final class LogPrinter implements LogFeed.Consumer {
         sink = values;
         while (true) {
             try {
+                if (options.end == End.ACKNOWLEDGED && left > 0) {
+                    catchUp();
+                }
                 // A learner that takes over before the first value may have retained another part of the log.
                 tellIfIncomplete();
                 print(reading);
@@ -119,10 +142,25 @@ final class LogPrinter implements LogFeed.Consumer {
                 }
                 source.moveOn();
                 atEnd = false;
+                shortSinceNanos = null;
                 breaks = 0;
                 tell("takes over, since " + e.getMessage());
             }
         }
+    }
+
+    private void catchUp() {
+        CatchUp outcome = CatchUp.at(source.learner());
+        if (!outcome.isConfirmed()) {
+            String name = source.learner().name();
+            throw switch (outcome.answer().status()) {
+                case 503 -> new CommandFailure(ExitStatus.FAILED, name + " " + outcome.doubt()
+                        + ". 'synod tail --local' prints what a learner has, without a quorum");
+                case 403 -> new CommandFailure(ExitStatus.REFUSED, name + ": " + outcome.answer().problem());
+                default -> new CommandFailure(ExitStatus.FAILED, name + ": " + outcome.answer().problem());
+            };
+        }
+        readIndex = outcome.readIndex();
     }
 
     /** Returns how many more values the limit allows. */
@@ -153,7 +191,12 @@ final class LogPrinter implements LogFeed.Consumer {
         if (!from.equals("earliest") && TimeGate.at(from) == null) {
             return;
         }
-        JsonCalls.Answer answer = source.learner().ask(firstValueAt(from), null, ANSWER_MAX);
+        JsonCalls.Answer answer;
+        try {
+            answer = source.learner().getLocal(firstValueAt(from), ANSWER_MAX);
+        } catch (IOException e) {
+            throw source.learner().unreachable(e);
+        }
         if (answer.isOk() && !answer.as(ValuePage.class).complete()) {
             tellIncomplete();
         }
@@ -179,7 +222,7 @@ final class LogPrinter implements LogFeed.Consumer {
     }
 
     boolean hasMore() {
-        return left > 0 && (options.follow || !atEnd);
+        return left > 0 && (options.follow() || !atEnd);
     }
 
     void read(long waitNanos) throws InterruptedException {
@@ -191,6 +234,9 @@ final class LogPrinter implements LogFeed.Consumer {
         } else if (source.isOutrun() && source.hasSuccessor()) {
             throw new CommandFailure(ExitStatus.UNREACHABLE,
                     source.learner().name() + " brings nothing, while other learners go on");
+        } else if (shortSinceNanos != null && System.nanoTime() - shortSinceNanos > SHORT_NANOS_MAX) {
+            throw new CommandFailure(ExitStatus.FAILED, source.learner().name() + " has nothing from "
+                    + source.feed().from() + " on, but the log reaches instance " + readIndex);
         }
     }
 
@@ -246,6 +292,7 @@ final class LogPrinter implements LogFeed.Consumer {
     }
 
     private void print(long instance, int index, Bytes value, boolean isErased) {
+        shortSinceNanos = null;
         boolean isEarly = gate != null && !gate.admits(millis);
         if (!isEarly && (left > 0 || last != null && number == last.number && session.equals(last.session))) {
             left = Math.max(0, left - 1);
@@ -282,7 +329,9 @@ final class LogPrinter implements LogFeed.Consumer {
 
     @Override
     public void complete(long next) {
-        atEnd = true;
+        // A learner that has restarted, or another one behind the same address, may have less than was confirmed.
+        atEnd = next > readIndex;
+        shortSinceNanos = atEnd ? null : System.nanoTime();
     }
 
     @Override
@@ -293,7 +342,7 @@ final class LogPrinter implements LogFeed.Consumer {
         if (askWhyNothingComes() || ++breaks < BREAKS_MAX) {
             return;
         }
-        if (!options.follow || source.hasSuccessor()) {
+        if (!options.follow() || source.hasSuccessor()) {
             throw new CommandFailure(ExitStatus.FAILED, source.learner().name() + " cannot be read: " + why.reason());
         }
         tell("cannot be read; trying again: " + why.reason());
@@ -302,7 +351,7 @@ final class LogPrinter implements LogFeed.Consumer {
     /** The token's file may be missing for a moment while it is replaced. */
     @Override
     public void tokenUnreadable(IOException why) {
-        if (!options.follow || !answered) {
+        if (!options.follow() || !answered) {
             LogFeed.Consumer.super.tokenUnreadable(why);
         }
         tell("cannot be asked without the token; trying again: " + why.getMessage());
@@ -317,10 +366,10 @@ final class LogPrinter implements LogFeed.Consumer {
         LogFeed feed = source.feed();
         JsonCalls.Answer answer;
         try {
-            answer = learner.get(firstValueAt(feed.from()) + (feed.log().isKnown() ? "&log=" + feed.log() : ""),
+            answer = learner.getLocal(firstValueAt(feed.from()) + (feed.log().isKnown() ? "&log=" + feed.log() : ""),
                     ANSWER_MAX);
         } catch (IOException e) {
-            if (!options.follow || !answered || source.hasSuccessor()) {
+            if (!options.follow() || !answered || source.hasSuccessor()) {
                 throw learner.unreachable(e);
             }
             tell("does not answer; trying again" + (learner.isByUrl() ? ": " + e.getMessage() : ""));
@@ -345,7 +394,7 @@ final class LogPrinter implements LogFeed.Consumer {
                     learner.name() + " delivers nothing more: " + page.stopped());
         }
         boolean paused = page.paused() != null && page.values().isEmpty();
-        if (paused && options.follow && source.hasDeliveringSuccessor()) {
+        if (paused && options.follow() && source.hasDeliveringSuccessor()) {
             throw new CommandFailure(ExitStatus.FAILED,
                     learner.name() + " " + PAUSED + page.paused());
         } else if (paused) {

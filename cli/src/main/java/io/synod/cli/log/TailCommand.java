@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code synod tail}: the delivered log, as one learner has it. Of the same log any learner gives the same lines. */
+/** {@code synod tail}: prints the delivered log. Of the same log any learner gives the same lines. */
 @Command(
         name = "tail",
         description = {
@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
                         + "line.",
                 "An erased value is printed as (erased), or has \"erased\":true in JSON. --stream and the format raw "
                         + "leave it out.",
-                "Any learner prints the same lines for the same part of the log."
+                "Without --follow or --local, the command prints all that was acknowledged before it began, or fails. "
+                        + "Any learner prints the same lines for the same part of the log."
         })
 public final class TailCommand extends Subcommand {
 
@@ -51,6 +52,10 @@ public final class TailCommand extends Subcommand {
 
     @Option(names = {"-f", "--follow"}, description = "Keep printing values as they are delivered, until stopped.")
     private boolean follow;
+
+    @Option(names = "--local", description = "Print what one learner has delivered. That needs no quorum, and may lack "
+            + "acknowledged values and erasures.")
+    private boolean isLocal;
 
     @Option(names = {"-n", "--limit"}, paramLabel = "COUNT",
             description = "Stop after COUNT values, but print the rest of an atomic append that has begun.")
@@ -101,6 +106,9 @@ public final class TailCommand extends Subcommand {
         if (reverse && (follow || consumer != null || isGiven("--from"))) {
             throw new CommandFailure(ExitStatus.USAGE, "--reverse takes none of --follow, --consumer and --from");
         }
+        if (isLocal && (follow || reverse || consumer != null)) {
+            throw new CommandFailure(ExitStatus.USAGE, "--local takes none of --follow, --reverse and --consumer");
+        }
         if (consumer == null) {
             try (ClusterAccess access = cluster.open()) {
                 print(access, null);
@@ -119,7 +127,9 @@ public final class TailCommand extends Subcommand {
         JsonCalls first = access.learner(learner);
         try (OutputStream out = new FileOutputStream(FileDescriptor.out);
                 LearnerFeed feed = new LearnerFeed(first, from, streams, learner == null ? access.direct() : null)) {
-            LogPrinter.Options options = new LogPrinter.Options(follow, limit, format);
+            LogPrinter.Options options = new LogPrinter.Options(
+                    follow ? LogPrinter.End.NONE : isLocal ? LogPrinter.End.LOCAL : LogPrinter.End.ACKNOWLEDGED, limit,
+                    format);
             PositionWriter lines = new PositionWriter(out);
             if (reverse) {
                 new LogPrinter(feed, options, lines, err())

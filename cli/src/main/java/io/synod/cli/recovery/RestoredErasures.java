@@ -88,6 +88,7 @@ record RestoredErasures(Continuation backup, ServiceCalls calls, Consumer<String
     }
 
     private @Nullable ErasureList page(NodeResponse learner, long after) {
-        return new JsonCalls(learner, calls).tryGet("/api/erasures?after=" + after, ANSWER_MAX).ifOk(ErasureList.class);
+        return new JsonCalls(learner, calls).tryGetLocal("/api/erasures?after=" + after, ANSWER_MAX)
+                .ifOk(ErasureList.class);
     }
 }

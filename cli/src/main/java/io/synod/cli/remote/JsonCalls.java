@@ -29,6 +29,8 @@ public final class JsonCalls {
     /** What came back; the body is a JSON null if it is no JSON. */
     public record Answer(int status, JsonNode body) {
 
+        private static final Answer NONE = new Answer(0, JsonNodeFactory.instance.nullNode());
+
         public boolean isOk() {
             return status / 100 == 2;
         }
@@ -124,7 +126,28 @@ public final class JsonCalls {
         try {
             return get(path, wait);
         } catch (IOException _) {
-            return new Answer(0, JsonNodeFactory.instance.nullNode());
+            return Answer.NONE;
+        }
+    }
+
+    /**
+     * Gets what this learner has, without a quorum, and otherwise as {@link #get}.
+     *
+     * @param path a read that takes the parameter {@code linearizable}, with a query
+     */
+    public Answer getLocal(String path, Duration wait) throws IOException {
+        Answer answer = get(path + "&linearizable=false", wait);
+        // Where an earlier version lacks the parameter, its read asks no quorum.
+        return answer.status() == HttpURLConnection.HTTP_BAD_REQUEST && answer.problem().contains("'linearizable'")
+                ? get(path, wait) : answer;
+    }
+
+    /** Gets as {@link #getLocal} does, but returns the status 0 if the learner does not answer. */
+    public Answer tryGetLocal(String path, Duration wait) {
+        try {
+            return getLocal(path, wait);
+        } catch (IOException _) {
+            return Answer.NONE;
         }
     }
 

@@ -41,8 +41,8 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
                 "Writes the log's values as lines of JSON, with their streams, headers and times, for 'synod import'.",
-                "The export has all that was acknowledged before the command began. It leaves out erased values, and "
-                        + "the values of replicated objects and locks."
+                "Without --local, the export has all that was acknowledged before the command began. It leaves out "
+                        + "erased values, and the values of replicated objects and locks."
         })
 public final class ExportCommand extends Subcommand {
 
@@ -67,6 +67,10 @@ public final class ExportCommand extends Subcommand {
                     + "the beginning of the log; the command fails if retention may have dropped selected values.")
     private @Nullable String from;
 
+    @Option(names = "--local", description = "Export what one learner has delivered. That needs no quorum, and may "
+            + "lack acknowledged values and erasures.")
+    private boolean isLocal;
+
     @Option(names = {"-q", "--quiet"}, description = "Show no progress.")
     private boolean quiet;
 
@@ -86,7 +90,7 @@ public final class ExportCommand extends Subcommand {
         try (ClusterAccess access = cluster.open();
                 ProgressBar bar = new ProgressBar(err(), ProgressBar.Style.of(quiet, isTerminal),
                         System::nanoTime)) {
-            Learners learners = access.learners();
+            Learners learners = isLocal ? access.learner(null).asLearner() : access.learners();
             writeTo(target, out -> export(learners, begin, out, bar)).forEach(bar::line);
         } catch (Failure.LogGone e) {
             String advice = String.valueOf(e.getMessage()).contains(Problem.LOST)
@@ -131,12 +135,13 @@ public final class ExportCommand extends Subcommand {
             throws IOException, InterruptedException {
         Span span = new Span();
         LogPages pages = new LogPages(learners, streams);
-        span.last = pages.read(LogId.UNKNOWN, ReadStart.Edge.LATEST, span).next().instance() - 1;
+        span.last = findEnd(pages, span).next().instance() - 1;
         LineWriter lines = new LineWriter(new BufferedOutputStream(out, BUFFER_BYTES),
                 (instance, written) -> bar.show("exporting", written, span.shareAt(instance)));
         ReadResult end;
         try {
-            end = begin == null ? pages.readWhole(lines) : pages.read(LogId.UNKNOWN, begin, lines);
+            end = isLocal ? LocalRead.read(learners, streams, begin, lines)
+                    : begin == null ? pages.readWhole(lines) : pages.read(LogId.UNKNOWN, begin, lines);
         } catch (Failure.LogGone e) {
             // Whoever goes on after a lost range relies on having all that lies before it.
             lines.finish();
@@ -161,6 +166,20 @@ public final class ExportCommand extends Subcommand {
             summary.add("synod: retention has dropped the beginning of the log, so earlier values may be missing");
         }
         return summary;
+    }
+
+    private ReadResult findEnd(LogPages pages, Span span) throws InterruptedException {
+        if (isLocal) {
+            return LocalRead.read(pages.learners(), streams, ReadStart.Edge.LATEST, span);
+        }
+        try {
+            return pages.read(LogId.UNKNOWN, ReadStart.Edge.LATEST, span);
+        } catch (Failure.Denied | Failure.LogGone e) {
+            throw e;
+        } catch (Failure e) {
+            throw new CommandFailure(ExitStatus.FAILED, "no learner confirms the end of the log: " + e.getMessage()
+                    + ". 'synod export --local' exports what a learner has, without a quorum", e);
+        }
     }
 
     /** The instances between which the bar moves. It drops the values of the read that finds the log's end. */

@@ -34,6 +34,7 @@ class LogPrinterTests {
 
     private static final long LOG = 0xAB;
     private static final String OF_LOG = "&log=00000000000000ab";
+    private static final String LOCAL = "&linearizable=false";
     private static final long ALL = Long.MAX_VALUE;
     private static final byte[] FIRST = frame(LOG, 2, 1, "one", "\u00ff");
     private static final byte[] SECOND = frame(LOG, 4, 3, "tab\there");
@@ -76,13 +77,19 @@ class LogPrinterTests {
     }
 
     private String tail(String from, boolean follow, long limit, ValueFormat format) throws Exception {
+        return tail(from, new LogPrinter.Options(follow ? LogPrinter.End.NONE : LogPrinter.End.LOCAL, limit, format));
+    }
+
+    private String tailAcknowledged() throws Exception {
+        return tail("1", new LogPrinter.Options(LogPrinter.End.ACKNOWLEDGED, ALL, ValueFormat.RAW));
+    }
+
+    private String tail(String from, LogPrinter.Options options) throws Exception {
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         ServiceCalls calls = ServiceCalls.plain();
         try (LearnerFeed feed =
                 new LearnerFeed(new JsonCalls("learner-0", learner.address(), calls), from, List.of(), null)) {
-            new LogPrinter(feed, new LogPrinter.Options(follow, limit, format), new PositionWriter(lines),
-                    new PrintWriter(err, true))
-                    .run();
+            new LogPrinter(feed, options, new PositionWriter(lines), new PrintWriter(err, true)).run();
         } finally {
             calls.closeClient();
         }
@@ -101,10 +108,30 @@ class LogPrinterTests {
         assertThat(tail("1", false, ALL, ValueFormat.TEXT)).isEqualTo("2:0\tone\n2:1\t\u00ff\n4:0\ttab\there\n");
         assertThat(learner.requests()).containsExactly(
                 "/ws/values?progress=true&from=1%3A0",
-                "/api/values?limit=1&from=2%3A2" + OF_LOG,
+                "/api/values?limit=1&from=2%3A2" + OF_LOG + LOCAL,
                 "/ws/values?progress=true&from=2%3A2" + OF_LOG,
-                "/api/values?limit=1&from=6%3A0" + OF_LOG);
+                "/api/values?limit=1&from=6%3A0" + OF_LOG + LOCAL);
         assertThat(err.toString()).isEmpty();
+    }
+
+    @Test
+    void m11ItPrintsNothingWithoutAQuorumAndNamesTheWayToAskForLess() {
+        learner.answers(503, "{\"detail\":\"too few acceptors\"}").sends(END).answers(200, EMPTY_PAGE);
+        assertThatThrownBy(this::tailAcknowledged).isInstanceOf(CommandFailure.class)
+                .hasMessageContainingAll("too few acceptors", "--local");
+    }
+
+    @Test
+    void m11TheEndOfALearnerThatHasFallenBackIsNotTheEndOfTheLog() throws Exception {
+        learner.answers(200, "{\"instance\":5}").sends(frame(LOG, 3, 0), SECOND, END).answers(200, EMPTY_PAGE);
+        assertThat(tailAcknowledged()).isEqualTo("tab\there\n");
+    }
+
+    @Test
+    void aLearnerThatDoesNotKnowTheParameterIsAskedWithoutIt() throws Exception {
+        learner.sends(SECOND, END).answers(400, "{\"detail\":\"there is no parameter 'linearizable'\"}")
+                .answers(200, EMPTY_PAGE);
+        assertThat(tail("1", false, ALL, ValueFormat.RAW)).isEqualTo("tab\there\n");
     }
 
     @Test
@@ -189,7 +216,7 @@ class LogPrinterTests {
         String problem = "{\"status\":400,\"detail\":\"from is 'a b'; must be an instance\"}";
         learner.answers(400, problem).answers(400, problem);
         assertFails("a b", false, ExitStatus.USAGE, "from is 'a b'");
-        assertThat(learner.requests()).allMatch(request -> request.endsWith("&from=a+b"));
+        assertThat(learner.requests()).allMatch(request -> request.endsWith("&from=a+b" + LOCAL));
     }
 
     @Test

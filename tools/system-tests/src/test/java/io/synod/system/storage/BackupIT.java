@@ -185,6 +185,7 @@ class BackupIT {
             cluster.kill("learner-1");
             loseQuorumUnderLoad(cluster);
             List<String> before = cluster.deliveredLog("learner-0");
+            requireReadOnlyOnRequest(cluster.synod());
             cluster.wipe("acceptor-0");
             cluster.wipe("acceptor-2");
             Synod.Result unsure = cluster.synod().run("recover");
@@ -243,6 +244,15 @@ class BackupIT {
         cluster.kill("client-0");
         Await.until("the learner has all that was acknowledged", Duration.ofSeconds(30),
                 () -> load.isDone() && cluster.delivered("learner-0") >= acknowledged.get());
+    }
+
+    /** Without a quorum, a survivor's log is read only by a command that asks for less. */
+    private static void requireReadOnlyOnRequest(Synod synod) {
+        Synod.Result unconfirmed = synod.run("tail");
+        assertThat(unconfirmed.exit()).as(unconfirmed.err()).isEqualTo(1);
+        assertThat(unconfirmed.err()).contains("synod tail --local");
+        assertThat(synod.run("tail", "--local", "--format", "json").requireOk().out()).contains("\"three\"");
+        assertThat(synod.run("export", "--local").requireOk().out()).contains("\"three\"");
     }
 
     @Test
