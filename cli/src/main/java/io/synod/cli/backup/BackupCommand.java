@@ -19,7 +19,9 @@ import io.synod.retention.Holding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,14 +35,22 @@ import picocli.CommandLine.Parameters;
                 "Backs up a learner's data while the cluster runs.",
                 "An existing backup in DIR is brought up to date. The command refuses to replace a backup of another "
                         + "log. It also refuses if the new backup would lack instances of the existing one, unless the "
-                        + "cluster's policy of retention has dropped them."
+                        + "cluster's policy of retention has dropped them.",
+                "A backup that may lack acknowledged values is kept, and the command ends with status 1."
         })
 public final class BackupCommand extends Subcommand {
 
     private static final Duration SILENCE_MAX = Duration.ofSeconds(4);
 
     /** A backup that is gathered, and what would be lost if it replaced the former backup. */
-    private record Gathered(BackupNote note, BackupOverwrite overwrite) {}
+    private record Gathered(BackupNote note, BackupOverwrite overwrite, Cut cut) {}
+
+    /**
+     * A backup that is on the disk.
+     *
+     * @param lacks a sentence for each way in which it may lack acknowledged values
+     */
+    private record Made(String summary, List<String> lacks) {}
 
     @Mixin
     private ClusterOption cluster = new ClusterOption();
@@ -74,7 +84,16 @@ public final class BackupCommand extends Subcommand {
                     "--verify makes no backup, so --keep-former does not go with it");
         }
         BackupDirectory directory = new BackupDirectory(target.toAbsolutePath().normalize(), progress::line);
-        out().println(verify ? verify(directory) : backUp(directory));
+        if (verify) {
+            out().println(verify(directory));
+            return;
+        }
+        Made made = backUp(directory);
+        out().println(made.summary());
+        if (!made.lacks().isEmpty()) {
+            throw new CommandFailure(ExitStatus.FAILED, "the backup in " + target
+                    + " is kept, but may lack acknowledged values. " + String.join(". ", made.lacks()));
+        }
     }
 
     private String verify(BackupDirectory directory) throws IOException {
@@ -87,7 +106,7 @@ public final class BackupCommand extends Subcommand {
         }
     }
 
-    private String backUp(BackupDirectory directory) throws IOException {
+    private Made backUp(BackupDirectory directory) throws IOException {
         try {
             return attempt(directory, false);
         } catch (CommandFailure e) {
@@ -100,15 +119,16 @@ public final class BackupCommand extends Subcommand {
         }
     }
 
-    private String attempt(BackupDirectory directory, boolean isLast) throws IOException {
+    private Made attempt(BackupDirectory directory, boolean isLast) throws IOException {
         ClusterFile file = cluster.read();
         ServiceCalls calls = cluster.calls(file);
         // The slowest learner may be the only one with the whole log, so each is waited for.
         Roster roster = Roster.survey(file, calls, SILENCE_MAX).requireReached();
         ReportedLogs holdings = new ReportedLogs(roster, calls);
-        JsonCalls rest = BackupSource.among(
+        BackupSource source = BackupSource.among(
                 learner == null ? holdings.candidates(formerNote(directory)) : List.of(roster.learner(learner)), calls,
                 progress::line);
+        JsonCalls rest = source.learner();
         Topology shape = roster.isTold()
                 ? new Topology(roster.members().stream().map(NodeResponse::node).toList(), roster.quorums())
                 : null;
@@ -133,8 +153,11 @@ public final class BackupCommand extends Subcommand {
             try (var _ = progress.during(() -> "syncing the backup")) {
                 directory.replace(note, keeps, copy.durable());
             }
-            return target + " holds log " + note.continues().log() + " up to instance " + note.continues().instance()
-                    + note.exceptHoles() + "; " + copy.travelled() + " bytes travelled";
+            long last = note.continues().instance();
+            List<String> lacks = new ArrayList<>(holdings.lackOf(note, gathered.cut()));
+            Optional.ofNullable(source.doubtAboutEnd(last)).ifPresent(lacks::add);
+            return new Made(target + " holds log " + note.continues().log() + " up to instance " + last
+                    + note.exceptHoles() + "; " + copy.travelled() + " bytes travelled", lacks);
         }
     }
 
@@ -166,7 +189,7 @@ public final class BackupCommand extends Subcommand {
                         + " is not installed here to do that: upgrade the learner");
                 note = gathered.note().withoutFiles();
             }
-            return new Gathered(note, directory.replacementBy(note, cut));
+            return new Gathered(note, directory.replacementBy(note, cut), cut);
         } catch (IOException | RuntimeException e) {
             try {
                 directory.dropGathered();
@@ -199,11 +222,6 @@ public final class BackupCommand extends Subcommand {
             throw new CommandFailure(ExitStatus.REFUSED, target + " is unchanged: " + overwrite.words()
                     + ". If the cluster has lost its data, synod restore brings it back; otherwise name"
                     + " another learner or directory, or give --keep-former");
-        }
-        if (cut == Cut.NOT_POLICY && !others.isEmpty() && learner == null && directory.formerNote() == null) {
-            throw new CommandFailure(ExitStatus.REFUSED, "no backup was made, since another learner may have more of"
-                    + " the log: try again when 'synod status' shows that learner as current, or accept the shorter"
-                    + " copy with --learner " + next.learner());
         }
         return cut;
     }

@@ -1,53 +1,56 @@
 package io.synod.cli.backup;
 
+import io.synod.cli.remote.CatchUp;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeResponse;
 import io.synod.cluster.http.ServiceCalls;
 import java.net.HttpURLConnection;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the learner from which a backup is taken. A learner that lags may not have delivered an erasure that was
- * acknowledged, and its copy would hold the erased bytes. So a learner is first asked to catch up.
+ * The learner from which a backup is taken. A learner that lags lacks acknowledged values, and its copy may hold the
+ * bytes of an acknowledged erasure. So a learner is first asked to catch up.
  */
-final class BackupSource {
-
-    private static final String READ_INDEX = "/api/position?wait=5000";
-    private static final Duration ANSWER_MAX = Duration.ofMinutes(1);
-
-    private BackupSource() {}
+record BackupSource(JsonCalls learner, CatchUp catchUp) {
 
     /**
      * Returns the first candidate that has delivered all that was acknowledged before the call. If none confirms that,
-     * it returns the first candidate and warns, because a cluster without a quorum needs a backup most of all.
+     * it returns the first candidate, because a cluster without a quorum needs a backup most of all.
      *
      * @param candidates at least one learner, the preferred one first
-     * @param say receives the reason for which a learner is passed over, and the warning
+     * @param say receives the reason for which a learner is passed over
      */
-    static JsonCalls among(List<NodeResponse> candidates, ServiceCalls calls, Consumer<String> say) {
-        JsonCalls preferred = new JsonCalls(candidates.getFirst(), calls);
-        String why = whyBehind(preferred);
-        if (why == null) {
+    static BackupSource among(List<NodeResponse> candidates, ServiceCalls calls, Consumer<String> say) {
+        JsonCalls first = new JsonCalls(candidates.getFirst(), calls);
+        BackupSource preferred = new BackupSource(first, CatchUp.at(first));
+        // The request for the copy reports a refusal of the token better.
+        if (preferred.catchUp.answer().status() != HttpURLConnection.HTTP_UNAVAILABLE) {
             return preferred;
         }
-        say.accept(preferred.name() + " may be behind: " + why);
+        say.accept(first.name() + " may be behind: " + preferred.catchUp.answer().problem());
         for (NodeResponse candidate : candidates.subList(1, candidates.size())) {
             JsonCalls other = new JsonCalls(candidate, calls);
-            if (other.tryGet(READ_INDEX, ANSWER_MAX).isOk()) {
+            CatchUp outcome = CatchUp.tryAt(other);
+            if (outcome.isConfirmed()) {
                 say.accept("the backup comes from " + other.name() + " instead");
-                return other;
+                return new BackupSource(other, outcome);
             }
         }
-        say.accept("the backup may lack the latest values, and may hold values that were erased lately");
         return preferred;
     }
 
-    /** Returns null also for a refusal of the token or of the call, which the request for the copy reports better. */
-    private static @Nullable String whyBehind(JsonCalls learner) {
-        JsonCalls.Answer answer = learner.ask(READ_INDEX, null, ANSWER_MAX);
-        return answer.status() == HttpURLConnection.HTTP_UNAVAILABLE ? answer.problem() : null;
+    /** Says why a copy that ends with an instance may lack the latest values; null if it has them. */
+    @Nullable
+    String doubtAboutEnd(long last) {
+        if (!catchUp.isConfirmed()) {
+            return "It may lack values after instance " + last + ", and may hold values that were erased since,"
+                    + " because " + learner.name() + " " + catchUp.doubt()
+                    + ". Back up again when the cluster has a quorum";
+        }
+        return last >= catchUp.readIndex() ? null
+                : "It lacks instances " + (last + 1) + " to " + catchUp.readIndex() + ", which the learner had not"
+                        + " stored; check its disk, or name another learner";
     }
 }

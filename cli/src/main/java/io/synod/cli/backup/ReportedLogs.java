@@ -166,6 +166,39 @@ final class ReportedLogs {
                 .orElseThrow()));
     }
 
+    /**
+     * Says which instances before its last a copy lacks, although the cluster is meant to keep them. A loss that an
+     * operator has accepted does not count. Nor does a beginning that all learners lack and that no learner's own limit
+     * explains, since a former policy has dropped it.
+     *
+     * @param cut the result of {@link #cutOf}
+     */
+    List<String> lackOf(BackupNote copy, Cut cut) {
+        ReportedLog source = roster.learners().stream().filter(one -> isSourceOf(copy, one)).map(this::of).findFirst()
+                .orElse(Untold.UNHEARD);
+        long givenUpThrough = source instanceof Stored stored ? stored.holding().lack().givenUpThrough() : 0;
+        List<String> sentences = new ArrayList<>();
+        if (cut == Cut.NOT_POLICY || cut == Cut.DOUBTFUL) {
+            String lacks = "It lacks the instances before " + copy.first();
+            List<String> others = mayBeginBefore(copy);
+            if (!others.isEmpty()) {
+                sentences.add(lacks + ", while " + String.join(", and ", others)
+                        + ". Back up again when 'synod status' shows all learners as current");
+            } else if (first(source) < copy.first()) {
+                sentences.add(lacks + ", which the learner has taken back since. Back up again");
+            } else if (source instanceof Stored stored && isAtOwnLimit(stored) && givenUpThrough < copy.first() - 1) {
+                sentences.add(lacks + ", which a limit of learner " + copy.learner() + " has dropped. Give that"
+                        + " learner room for what the policy keeps, or lower the policy with 'synod retention'");
+            }
+        }
+        InstanceRanges holes = copy.holes().above(givenUpThrough);
+        if (!holes.isEmpty()) {
+            sentences.add("It lacks " + holes.inWords() + ". Fill that hole with 'synod repair --from', or give it up"
+                    + " with paxos.learner.skip-through");
+        }
+        return sentences;
+    }
+
     /** Returns a clause for each learner that may have instances before the start of a copy. */
     List<String> mayBeginBefore(BackupNote copy) {
         List<String> clauses = new ArrayList<>();

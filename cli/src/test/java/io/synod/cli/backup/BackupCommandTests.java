@@ -83,6 +83,33 @@ class BackupCommandTests {
     }
 
     @Test
+    void aCopyWhoseEndNoQuorumConfirmsIsKeptAndEndsWithOne() throws IOException {
+        learner.files.put(CURRENT, "manifest 2");
+        learner.lags = true;
+
+        Result result = backup();
+
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("is kept", "may lack values after instance 100", "no quorum answered",
+                "may hold values that were erased");
+        assertThat(held(target())).isEqualTo(learner.files);
+    }
+
+    @Test
+    void aCopyThatEndsBeforeTheReadIndexIsKeptAndEndsWithOne() throws IOException {
+        learner.readIndex = 100;
+        assertThat(backup().exit()).isZero();
+        learner.files.put(CURRENT, "manifest 2");
+        learner.readIndex = 107;
+
+        Result result = backup();
+
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.err()).contains("lacks instances 101 to 107");
+        assertThat(held(target())).isEqualTo(learner.files);
+    }
+
+    @Test
     void onlyWhatHasChangedTravelsAndTheLearnersCopyIsDropped() throws IOException {
         learner.continues = "00000000000000aa:200";
         learner.files.putAll(Map.of("store/engine/000011.sst", "instances 101 to 200", CURRENT, "manifest 2"));

@@ -51,6 +51,8 @@ final class BackupLearner implements AutoCloseable {
     final AtomicInteger erasing = new AtomicInteger();
     /** Whether it cannot confirm that it has delivered all that was acknowledged. */
     volatile boolean lags;
+    /** Up to which instance it has delivered when it confirms that. Its copy may end earlier. */
+    volatile long readIndex;
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpServer server;
@@ -59,7 +61,7 @@ final class BackupLearner implements AutoCloseable {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(ENDPOINT, this::answer);
         server.createContext("/api/position", exchange -> send(exchange, lags ? 503 : 200,
-                lags ? "{\"detail\":\"no quorum answered\"}" : "{}"));
+                lags ? "{\"detail\":\"no quorum answered\"}" : "{\"instance\":" + readIndex + "}"));
         server.setExecutor(threads);
         server.start();
     }

@@ -28,7 +28,7 @@ class BackupSourceTests {
         said.clear();
         return BackupSource
                 .among(List.of(responseOf(0, preferred), responseOf(1, other)), ServiceCalls.plain(), said::add)
-                .address().port();
+                .learner().address().port();
     }
 
     @Test
@@ -43,7 +43,6 @@ class BackupSourceTests {
 
             other.lags = true;
             assertThat(portChosen(preferred, other)).isEqualTo(preferred.port());
-            assertThat(said.getLast()).contains("may hold values that were erased");
         }
     }
 }

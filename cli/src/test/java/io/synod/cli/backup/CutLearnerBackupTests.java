@@ -39,6 +39,7 @@ import tools.jackson.databind.json.JsonMapper;
 class CutLearnerBackupTests {
 
     private static final String ALL = "unlimited";
+    private static final int MAY_LACK = 1;
     private static final int REFUSED = 3;
     private static final int VERSION_0_4 = 404;
     private static final int IN_MEMORY = 409;
@@ -48,6 +49,7 @@ class CutLearnerBackupTests {
         volatile RetentionLimits own = RetentionLimits.NONE;
         volatile int retentionStatus = 200;
         volatile boolean hasAllInMemory;
+        volatile long givenUpThrough;
 
         Learner(int id) throws IOException {
             http.id = id;
@@ -67,7 +69,8 @@ class CutLearnerBackupTests {
         }
 
         Holding holding() {
-            return new Holding(true, http.first, 100, new Holding.Lack(InstanceRanges.parse(http.holes), 0, 0),
+            return new Holding(true, http.first, 100,
+                    new Holding.Lack(InstanceRanges.parse(http.holes), 0, givenUpThrough),
                     policy.toRetention(), ChosenLimits.NONE, own.or(policy).toRetention(),
                     new ChosenLimits(Duration.ofDays(10).toMillis() + 1, (1L << 30) + 1, 101));
         }
@@ -131,18 +134,16 @@ class CutLearnerBackupTests {
         assertThat(said.toString()).contains("learner-1 begins at instance 1", "learner-1 does not say what it holds");
         assertHolds(0, 1);
 
-        assertThat(backup("--keep-former")).isZero();
+        assertThat(backup("--keep-former")).isEqualTo(MAY_LACK);
         assertThat(note(kept()).first()).isEqualTo(1);
-        assertThat(backup()).isZero();
+        assertThat(backup()).isEqualTo(MAY_LACK);
     }
 
     @Test
-    void aFirstBackupIsCutOnlyByChoiceAndBecomesWholeAgain() throws IOException {
+    void aFirstBackupThatIsCutIsKeptAndBecomesWholeAgain() throws IOException {
         zero.cut(50, "bytes=1GB");
         one.retentionStatus = 503;
-        assertThat(backup()).isEqualTo(REFUSED);
-
-        assertThat(backup("--learner", "0")).isZero();
+        assertThat(backup()).isEqualTo(MAY_LACK);
         assertHolds(0, 50);
 
         one.retentionStatus = 200;
@@ -158,6 +159,15 @@ class CutLearnerBackupTests {
         assertThat(backup()).isZero();
         assertHolds(1, 40);
         assertThat(said.toString()).contains("lacks the instances before 40", "no other learner has them");
+    }
+
+    @Test
+    void aBeginningThatThePolicyKeepsAndSmallDisksHaveDroppedIsALack() throws IOException {
+        zero.cut(50, "bytes=1GB");
+        one.cut(50, "bytes=1GB");
+
+        assertThat(backup()).isEqualTo(MAY_LACK);
+        assertThat(said.toString()).contains("which a limit of learner 0 has dropped");
     }
 
     @Test
@@ -215,7 +225,7 @@ class CutLearnerBackupTests {
         one.cut(50, "");
         one.retentionStatus = isShared ? 200 : 503;
 
-        assertThat(backup()).isZero();
+        assertThat(backup()).isEqualTo(isShared ? 0 : MAY_LACK);
         assertThat(Files.exists(kept())).isEqualTo(!isShared);
     }
 
@@ -290,8 +300,9 @@ class CutLearnerBackupTests {
         assertThat(backup()).isEqualTo(REFUSED);
         assertThat(said.toString()).contains("the former backup has instances 7 to 8", "synod repair --from");
         assertHolds(0, 1);
-        assertThat(backup("--keep-former")).isZero();
+        assertThat(backup("--keep-former")).isEqualTo(MAY_LACK);
         assertThat(note(kept()).holes()).isEqualTo(InstanceRanges.NONE);
+        one.givenUpThrough = 8;
         assertThat(backup()).isZero();
         assertThat(note(directory).holes()).hasToString("7-8");
     }

@@ -56,7 +56,9 @@ class LostRangeIT {
             assertThat(named.find()).as(account).isTrue();
             hole = named.group(1);
             requireAllButTheLostOrder(cluster);
-            assertThat(synod.run("backup", backup).requireOk().out()).contains("except for " + hole);
+            Synod.Result lacking = synod.run("backup", backup);
+            assertThat(lacking.exit()).as(lacking.err()).isEqualTo(1);
+            assertThat(lacking.out()).contains("except for " + hole);
             assertThat(synod.run("backup", "--verify", backup).requireOk().out()).contains("except for " + hole);
             assertThat(synod.run("restore", backup, "--yes", "--cluster",
                     synod.data().resolve("cluster.properties").toString()).requireOk().err()).contains("lacks " + hole);

@@ -33,7 +33,7 @@ final class NewLogsByCommand implements NewLogProcedures {
 
     @Override
     public Backup backUp(Path directory) {
-        terminal.insist("no backup is made", () -> terminal.onCluster("backup", directory).problem());
+        terminal.insist("no backup is made", () -> terminal.onCluster("backup", directory).backupProblem());
         return Backup.read(directory);
     }
 

@@ -34,7 +34,7 @@ final class NewLogsByHand implements NewLogProcedures {
     @Override
     public Backup backUp(Path directory) {
         terminal.insist("no backup is made",
-                () -> terminal.onCluster("backup", directory, "--learner", lasting.id()).problem());
+                () -> terminal.onCluster("backup", directory, "--learner", lasting.id()).backupProblem());
         return Backup.read(directory);
     }
 

@@ -37,6 +37,11 @@ final class Terminal {
      */
     record Ended(int status, String output) {
 
+        /** Returns the problem of {@code synod backup}. A restore may begin from a copy that lacks values. */
+        String backupProblem() {
+            return output.contains("is kept, but may lack acknowledged values") ? "" : problem();
+        }
+
         /** Returns the command's last line if it has failed; empty if it has succeeded. */
         String problem() {
             return status == 0 ? "" : "status " + status + ", " + output.lines().reduce("", (_, last) -> last);
