@@ -104,7 +104,7 @@ class OpenApiIT {
                         .property("paxos.cluster.forming-level", "2").start()) {
             Await.until("the member leads", SOON,
                     () -> call(200, "GET /actuator/members", "").path("leads").asBoolean()
-                            && call(200, "GET /api/values", "").path("lastInstance").asLong() > 0);
+                            && call(200, "GET /api/values?linearizable=false", "").path("lastInstance").asLong() > 0);
             raiseLevel(3);
             Log<byte[]> log = member.log(Codec.BYTES);
             byte[] text = "text".getBytes(StandardCharsets.UTF_8);
@@ -113,7 +113,7 @@ class OpenApiIT {
             log.append(Append.of(text).to("seat-7", "show")).join();
             log.append(Append.of(text).to("seat-7").header("type", "Cancelled").and(new byte[] {-1}).to("seat-7"))
                     .join();
-            call(200, "GET /api/consumers", "");
+            call(200, "GET /api/consumers?linearizable=false", "");
             reads();
             subscription();
             checkpoints();
@@ -300,7 +300,7 @@ class OpenApiIT {
     private void erasures() {
         String all = "{\"stream\":\"seat-7\"}";
         assertThat(call(409, "POST /api/erasures", all).path("detail").asString()).contains("synod upgrade");
-        assertThat(call(200, "GET /api/erasures/latest", "").path("complete").asBoolean()).isTrue();
+        assertThat(call(200, "GET /api/erasures/latest?linearizable=false", "").path("complete").asBoolean()).isTrue();
         raiseLevel(4);
 
         // If any of these bounds were ignored, the whole stream would be erased.
@@ -315,7 +315,8 @@ class OpenApiIT {
         assertThat(call(200, "GET /api/erasures/latest", "").path("instance").asLong()).isEqualTo(instance);
         assertThat(call(200, "GET /api/erasures?after=0&limit=5&log=" + made.path("logId").asString(), "")
                 .at("/erasures/0/stream").asString()).isEqualTo("seat-7");
-        call(200, "GET /api/erasures/preview?stream=seat-7&upTo=2:0", "");
+        call(200, "GET /api/erasures/preview?stream=seat-7&upTo=2:0&linearizable=true", "");
+        call(200, "GET /api/erasures?linearizable=false", "");
         call(200, "GET /api/erasures/remains", "");
         Await.until("the report has the erasure", SOON,
                 () -> call(200, "GET /actuator/paxos", "").at("/roles/learner/erasure/instance").asLong() == instance);
