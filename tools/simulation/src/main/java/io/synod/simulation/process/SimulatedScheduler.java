@@ -32,6 +32,8 @@ public final class SimulatedScheduler implements Scheduler {
     private static final long DELAY_NANOS_MIN = 10_000;
     private static final long DELAY_NANOS_MAX = 2_000_000;
     private static final long STALL_NANOS_MAX = 300_000_000;
+    /** A clock that was wrong from the start would measure ages correctly, so it jumps at this time of a run. */
+    private static final long WALL_JUMP_NANOS = 5_000_000_000L;
 
     private final EventQueue events;
     private final Life life;
@@ -73,10 +75,10 @@ public final class SimulatedScheduler implements Scheduler {
 
     @Override
     public long currentTimeMillis() {
-        return events.wallMillis() + wallErrorMillis;
+        return events.wallMillis() + (events.nowNanos() < WALL_JUMP_NANOS ? 0 : wallErrorMillis);
     }
 
-    /** Puts the wall clock ahead of the true time, or behind it if the error is negative. */
+    /** Lets the wall clock jump ahead during the run, or back if the error is negative. */
     public void putWallClockOff(long errorMillis) {
         wallErrorMillis = errorMillis;
     }
