@@ -15,13 +15,10 @@ final class AgeCheck {
 
     private AgeCheck() {}
 
-    /**
-     * Returns how far a learner's wall clock is ahead. Learner 0 is a year ahead. Learner 1 is only half a day behind,
-     * since a run begins on the second day of 1970.
-     */
-    static long clockErrorMillis(Options options, Host host) {
+    /** Returns how far a learner's wall clock jumps: a minute ahead at learner 0, and a minute back at learner 1. */
+    static long clockJumpMillis(Options options, Host host) {
         return options.cluster().keeping().retention().ageMillisMax() == Long.MAX_VALUE || host.id() > 1 ? 0
-                : TimeUnit.HOURS.toMillis(host.id() == 0 ? 365 * 24 : -12);
+                : TimeUnit.MINUTES.toMillis(host.id() == 0 ? 1 : -1);
     }
 
     /**

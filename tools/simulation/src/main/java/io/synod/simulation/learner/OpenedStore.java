@@ -44,7 +44,7 @@ public record OpenedStore(Life life, SimulatedScheduler scheduler, LearnerDisk d
         Life life = new Life(around.events(), host);
         SimulatedScheduler scheduler =
                 new SimulatedScheduler(around.events(), life, random.fork("threads"), around.trace());
-        scheduler.putWallClockOff(AgeCheck.clockErrorMillis(around.options(), host));
+        scheduler.letWallClockJump(AgeCheck.clockJumpMillis(around.options(), host));
         StoreWatch watch = new StoreWatch(around, host, scheduler);
         Engines engines = new Engines(disk, scheduler, random.fork("engines"), watch);
         LearnerPlatform platform =

@@ -32,8 +32,8 @@ public final class SimulatedScheduler implements Scheduler {
     private static final long DELAY_NANOS_MIN = 10_000;
     private static final long DELAY_NANOS_MAX = 2_000_000;
     private static final long STALL_NANOS_MAX = 300_000_000;
-    /** A clock that was wrong from the start would measure ages correctly, so it jumps at this time of a run. */
-    private static final long WALL_JUMP_NANOS = 5_000_000_000L;
+    /** A clock with a constant error would measure ages correctly, so a wrong clock jumps again and again. */
+    private static final long WALL_JUMP_NANOS = 1_000_000_000;
 
     private final EventQueue events;
     private final Life life;
@@ -52,7 +52,7 @@ public final class SimulatedScheduler implements Scheduler {
     private @Nullable RunFailure failure;
     /** How far {@link #runToEnd} has put the clock ahead. */
     private long skippedNanos;
-    private long wallErrorMillis;
+    private long wallJumpMillis;
 
     public SimulatedScheduler(EventQueue events, Life life, SeededRandom random, Trace trace) {
         this.events = events;
@@ -75,12 +75,12 @@ public final class SimulatedScheduler implements Scheduler {
 
     @Override
     public long currentTimeMillis() {
-        return events.wallMillis() + (events.nowNanos() < WALL_JUMP_NANOS ? 0 : wallErrorMillis);
+        return Math.max(1, events.wallMillis() + events.nowNanos() / WALL_JUMP_NANOS * wallJumpMillis);
     }
 
-    /** Lets the wall clock jump ahead during the run, or back if the error is negative. */
-    public void putWallClockOff(long errorMillis) {
-        wallErrorMillis = errorMillis;
+    /** Lets the wall clock jump ahead once a second, or back if the jump is negative. */
+    public void letWallClockJump(long millis) {
+        wallJumpMillis = millis;
     }
 
     @Override
