@@ -128,12 +128,6 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} waits for {{ $value }} members to finish an erasure"
 
-      - alert: SynodKeysForgotten
-        expr: increase(paxos_learner_keys_forgotten_total[10m]) > 0
-        labels: {severity: warning}
-        annotations:
-          summary: "{{ $labels.instance }} forgets idempotency keys before their time: late retries over UDP are delivered again"
-
       - alert: SynodLearnerStopped
         expr: paxos_learner_stopped{reason=~"below_trim|other_log|store_failed"} == 1
         labels: {severity: critical}

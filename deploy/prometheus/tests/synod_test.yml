@@ -225,24 +225,6 @@ tests:
           - exp_labels: {severity: "warning", instance: "acceptor-1"}
             exp_annotations: {summary: "acceptor-1 takes 90.1ms for its slowest commits (p99)"}
 
-  # Learner 0 forgets keys for a minute, and keeps all of them before and after.
-  - interval: 5s
-    input_series:
-      - series: 'paxos_learner_keys_forgotten_total{instance="learner-0"}'
-        values: '0x12 0+100x12 1200x240'
-    alert_rule_test:
-      - eval_time: 50s
-        alertname: SynodKeysForgotten
-        exp_alerts: []
-      - eval_time: 2m
-        alertname: SynodKeysForgotten
-        exp_alerts:
-          - exp_labels: {severity: "warning", instance: "learner-0"}
-            exp_annotations: {summary: "learner-0 forgets idempotency keys before their time: late retries over UDP are delivered again"}
-      - eval_time: 15m
-        alertname: SynodKeysForgotten
-        exp_alerts: []
-
   # A disk with a twentieth free, and one with half.
   - interval: 5s
     input_series:

@@ -13,6 +13,7 @@ import io.synod.submission.outcome.AppendOutcome.Obstacle;
 import io.synod.submission.outcome.LearnerAnswer;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -37,16 +38,18 @@ final class AppendAttempts {
 
     private final Producer client;
     private final OutstandingCalls calls;
+    private final KeyGate gate;
     private final RefusedAppends refused;
     private final SubmissionRules rules;
     private final LongSupplier nowNanos;
     private final Consumer<SubmissionEffect> effects;
 
     /** @param nowNanos gives the time of the input that the machine is handling */
-    AppendAttempts(Producer client, OutstandingCalls calls, LearnerQuestions questions, SubmissionRules rules,
-            LongSupplier nowNanos, Consumer<SubmissionEffect> effects) {
+    AppendAttempts(Producer client, OutstandingCalls calls, KeyGate gate, LearnerQuestions questions,
+            SubmissionRules rules, LongSupplier nowNanos, Consumer<SubmissionEffect> effects) {
         this.client = client;
         this.calls = calls;
+        this.gate = gate;
         this.rules = rules;
         this.nowNanos = nowNanos;
         this.effects = effects;
@@ -54,11 +57,29 @@ final class AppendAttempts {
     }
 
     void submit(Attempt attempt) {
+        boolean hasKey = attempt.encoded.append().hasKey();
+        if (gate.lets(hasKey)) {
+            pass(attempt);
+            return;
+        }
+        gate.hold(1, hasKey ? List.of(attempt.encoded.key()) : List.of(), known -> {
+            ValueOutcome outcome = known.get(0);
+            if (outcome == null) {
+                pass(attempt);
+            } else {
+                end(attempt, new AppendOutcome.Submitted(outcome));
+            }
+        });
+    }
+
+    private void pass(Attempt attempt) {
         if (rules.staysInLog(attempt.encoded.log()) && !client.expectLog(attempt.encoded.log())) {
             end(attempt, new AppendOutcome.Submitted(new ValueOutcome.Refused(RefusalReason.NOT_SENT)));
             return;
         }
-        calls.pass(attempt, List.of(attempt.encoded.bytes()), List.of(attempt.encoded.key()), nowNanos.getAsLong());
+        // A copy that is under way may have had its turn before the conflict arose, so it cannot confirm the conflict.
+        calls.pass(attempt, List.of(attempt.encoded.bytes()), List.of(attempt.encoded.key()),
+                Collections.emptyMap(), attempt.conflict == null, nowNanos.getAsLong());
     }
 
     void onOutcome(Attempt attempt, ValueOutcome outcome) {

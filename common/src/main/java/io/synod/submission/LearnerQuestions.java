@@ -1,9 +1,11 @@
 package io.synod.submission;
 
 import io.synod.client.output.EnvelopesNeeded;
+import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyFindings;
 import io.synod.role.Deterministic;
 import io.synod.submission.concurrent.HostPolicy;
 import io.synod.submission.outcome.AppendOutcome.Obstacle;
@@ -21,12 +23,13 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses which learners are asked about streams or for trimmed instances, and draws one conclusion from their answers.
+ * Chooses which learners are asked about streams, keys or trimmed instances, and draws a conclusion from their answers.
  * A <em>lookup</em> is the series of questions that one call needs. No lookup waits for a learner while another could
  * answer.
  */
@@ -44,8 +47,8 @@ final class LearnerQuestions {
     private final LongSupplier nowNanos;
     private final Consumer<SubmissionEffect> effects;
     private final TreeMap<Long, Question> unanswered = new TreeMap<>();
-    /** The lookups of which a learner has confirmed streams, by the number of their reminder. */
-    private final TreeMap<Long, LevelLookup> confirming = new TreeMap<>();
+    /** The tasks that wait for a time, by the number of their reminder. */
+    private final TreeMap<Long, Runnable> delayed = new TreeMap<>();
     private final HostPolicy policy = new HostPolicy();
     private long lastNumber;
 
@@ -80,6 +83,22 @@ final class LearnerQuestions {
         new EnvelopeLookup(request, fetched, failed).begin(this::inOrderOfChecking);
     }
 
+    /**
+     * Asks a learner about idempotency keys. The next learner is asked too if that one fails, is late, or cannot say.
+     *
+     * @param found receives the findings, whose state is not {@code BEHIND}, and the time at which they were asked for
+     */
+    void findKeys(List<Digest> keys, ObjLongConsumer<KeyFindings> found, Consumer<Conclusive> failed) {
+        new KeyLookup(keys, found, failed).begin(this::inOrderOfChecking);
+    }
+
+    /** Runs a task after a time, unless {@link #failAll} comes first. */
+    void after(long nanos, Runnable task) {
+        lastNumber++;
+        delayed.put(lastNumber, task);
+        effects.accept(new SubmissionEffect.Remind(lastNumber, nanos));
+    }
+
     /** Returns the learners in the order in which a check asks them. The random start spreads the searches. */
     private List<StreamCalls> inOrderOfChecking() {
         List<StreamCalls> all = new ArrayList<>(learners.get());
@@ -101,10 +120,10 @@ final class LearnerQuestions {
     }
 
     void onReminder(long number) {
-        LevelLookup confirmed = confirming.remove(number);
+        Runnable task = delayed.remove(number);
         Question question = unanswered.get(number);
-        if (confirmed != null) {
-            confirmed.conclude();
+        if (task != null) {
+            task.run();
         } else if (question != null && !question.lookup.hasEnded) {
             unanswered.put(number, new Question(question.lookup, question.learner, question.askedNanos, true));
             policy.onLate(question.learner);
@@ -116,7 +135,7 @@ final class LearnerQuestions {
     void failAll(Denied why) {
         unanswered.values().forEach(question -> question.lookup.end(why));
         unanswered.clear();
-        confirming.clear();
+        delayed.clear();
     }
 
     private abstract class Lookup {
@@ -220,15 +239,14 @@ final class LearnerQuestions {
                 case LearnerAnswer.Silent(String why) -> silent = question.learner + ": " + why;
                 case Conclusive failure -> end(failure);
                 case LearnerAnswer.Fetched unused -> throw new IllegalArgumentException("a page names no level");
+                case LearnerAnswer.Keys unused -> throw new IllegalArgumentException("keys name no level");
             }
         }
 
         private void onLevel(StreamCalls learner, int level) {
             if (rules.hasStreams(level)) {
                 if (!isAnswered && open > 0) {
-                    lastNumber++;
-                    confirming.put(lastNumber, this);
-                    effects.accept(new SubmissionEffect.Remind(lastNumber, OBJECTIONS_NANOS));
+                    after(OBJECTIONS_NANOS, this::conclude);
                 }
                 isAnswered = true;
                 lowestLevel = Math.min(lowestLevel, level);
@@ -278,6 +296,7 @@ final class LearnerQuestions {
                 case Conclusive failure -> end(failure);
                 case LearnerAnswer.Level level -> throw new IllegalArgumentException(level + " answers no check");
                 case LearnerAnswer.Fetched unused -> throw new IllegalArgumentException("a page answers no check");
+                case LearnerAnswer.Keys unused -> throw new IllegalArgumentException("keys answer no check");
             }
         }
 
@@ -301,6 +320,72 @@ final class LearnerQuestions {
             end(lacking != null ? lacking
                     : new Denied(Obstacle.UNAVAILABLE,
                             "no learner answers about streams and consumers (" + silent + ")"));
+        }
+    }
+
+    private final class KeyLookup extends Lookup {
+        private final List<Digest> keys;
+        private final ObjLongConsumer<KeyFindings> found;
+        /** Of the learners that have neither given findings nor said that they have no index. */
+        private int failures;
+        private int denials;
+        private boolean isAnyWithoutIndex;
+        private String silent = "there is no learner";
+
+        KeyLookup(List<Digest> keys, ObjLongConsumer<KeyFindings> found, Consumer<Conclusive> failed) {
+            super(failed);
+            this.keys = keys;
+            this.found = found;
+        }
+
+        @Override
+        void askMore() {
+            askNext((number, learner) -> new SubmissionEffect.AskKeys(number, learner, keys));
+        }
+
+        @Override
+        void onAnswer(Question question, LearnerAnswer answer) {
+            switch (answer) {
+                case LearnerAnswer.Keys(KeyFindings findings) -> onFindings(question, findings);
+                case LearnerAnswer.Silent(String why) -> onFailure(question, why);
+                case Denied denied -> {
+                    // Learners read a changed file of tokens one by one, so another may take the token.
+                    denials++;
+                    onFailure(question, denied.outcome().message());
+                }
+                case LearnerAnswer.Thrown thrown -> onFailure(question, thrown.exception().toString());
+                case LearnerAnswer.Found unused -> throw new IllegalArgumentException("a check finds no keys");
+                case LearnerAnswer.Level level -> throw new IllegalArgumentException(level + " has no keys");
+                case LearnerAnswer.Fetched unused -> throw new IllegalArgumentException("a page has no keys");
+            }
+        }
+
+        private void onFindings(Question question, KeyFindings findings) {
+            switch (findings.state()) {
+                case NO_INDEX -> isAnyWithoutIndex = true;
+                case BEHIND -> onFailure(question, "it has no quorum, or its index of keys is not ready");
+                case NEEDLESS, SEARCHED -> {
+                    hasEnded = true;
+                    policy.onAnswered(nowNanos.getAsLong() - question.askedNanos);
+                    found.accept(findings, question.askedNanos);
+                }
+            }
+        }
+
+        private void onFailure(Question question, String why) {
+            failures++;
+            silent = question.learner + ": " + why;
+        }
+
+        @Override
+        void conclude() {
+            if (isAnyWithoutIndex && failures == 0) {
+                // All learners are of versions in which their keys hold only for as long as the table has them.
+                hasEnded = true;
+                found.accept(KeyFindings.none(LogId.UNKNOWN, KeyFindings.State.NO_INDEX), nowNanos.getAsLong());
+            } else {
+                end(new Denied(denials > 0 && denials == failures ? Obstacle.DENIED : Obstacle.UNAVAILABLE, silent));
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import io.synod.submission.outcome.ValueOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -131,15 +132,24 @@ final class OutstandingCalls {
         call.handled = from + count;
     }
 
-    /** Passes values with keys to the client, after the gathered calls. */
-    void pass(Object caller, List<Bytes> values, List<ValueKey> keys, long nowNanos) {
+    /**
+     * Passes values with keys to the client, after the gathered calls.
+     *
+     * @param known the outcomes of the values that must not be submitted, by their indexes
+     * @param mayShare whether a value may share the outcome of an equal one, which the log may have judged already
+     */
+    void pass(Object caller, List<Bytes> values, List<ValueKey> keys, Map<Integer, ValueOutcome> known,
+            boolean mayShare, long nowNanos) {
         Call call = new Call(caller, values);
         passing = call;
         flush(nowNanos);
         for (int i = 0; i < keys.size(); i++) {
             int at = i;
-            Consumer<ValueOutcome> outcome = known -> ends.accept(caller, at, 1, known);
-            if (!keyed.join(keys.get(i), outcome)) {
+            Consumer<ValueOutcome> outcome = told -> ends.accept(caller, at, 1, told);
+            ValueOutcome given = known.isEmpty() ? null : known.get(i);
+            if (given != null) {
+                outcome.accept(given);
+            } else if (!mayShare || !keyed.join(keys.get(i), outcome)) {
                 Admission admission = client.submit(keys.get(i), values.get(i), nowNanos);
                 RefusalReason refusal = admission.refusal();
                 if (refusal == null) {

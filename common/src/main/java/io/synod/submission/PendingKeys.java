@@ -1,7 +1,6 @@
 package io.synod.submission;
 
 import io.synod.client.ValueKey;
-import io.synod.client.output.RefusalReason;
 import io.synod.protocol.Digest;
 import io.synod.role.Deterministic;
 import io.synod.submission.outcome.ValueOutcome;
@@ -13,8 +12,9 @@ import java.util.function.Consumer;
 
 /**
  * Tracks each submitted value that has an idempotency key and no outcome yet. A later request with the same key and the
- * same value gets the outcome of the first request. A later request with the same key and a different value is refused.
- * An append with a {@linkplain ValueKey#isStandIn stand-in key} shares its outcome with no other request.
+ * same value gets the outcome of the first request. A different value under the same key is submitted too, since only
+ * the log can say which of the two gets the key. An append with a {@linkplain ValueKey#isStandIn stand-in key} shares
+ * its outcome with no other request.
  */
 @Deterministic
 final class PendingKeys {
@@ -29,31 +29,24 @@ final class PendingKeys {
         this.rules = rules;
     }
 
-    /**
-     * Handles a request whose key is already in use by an outstanding value. Returns false if the key is not in use.
-     * The request shares the outstanding value's outcome if the two values are equal, and is refused if they differ.
-     */
+    /** Has a request share the outcome of an equal outstanding value with its key. Returns false if there is none. */
     boolean join(ValueKey key, Consumer<ValueOutcome> outcome) {
         Value first = rules.identifies(key) ? byKey.get(key.digest()) : null;
-        if (first == null) {
+        if (first == null || !rules.repeats(first.key(), key)) {
             return false;
         }
-        if (rules.repeats(first.key(), key)) {
-            // A repeat may have other conditions than the first append, and a proof is about those of the first.
-            first.outcomes().add(shared -> outcome.accept(shared instanceof ValueOutcome.Refused refused
-                    ? new ValueOutcome.Refused(refused.reason(), refused.detail()) : shared));
-        } else {
-            outcome.accept(new ValueOutcome.Refused(RefusalReason.KEY_OF_ANOTHER_VALUE));
-        }
+        // A repeat may have other conditions than the first append, and a proof is about those of the first.
+        first.outcomes().add(shared -> outcome.accept(shared instanceof ValueOutcome.Refused refused
+                ? new ValueOutcome.Refused(refused.reason(), refused.detail()) : shared));
         return true;
     }
 
-    /** Starts to track a submitted value. No other outstanding value may have the same idempotency key. */
+    /** Starts to track a submitted value. */
     void begin(long serial, ValueKey key, Consumer<ValueOutcome> outcome) {
         Value value = new Value(key, new ArrayList<>(List.of(outcome)));
         bySerial.put(serial, value);
         if (rules.identifies(key)) {
-            byKey.put(key.digest(), value);
+            byKey.putIfAbsent(key.digest(), value);
         }
     }
 

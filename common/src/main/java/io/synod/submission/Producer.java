@@ -28,6 +28,11 @@ public interface Producer {
     /** As {@link Client#next}, if the client is in the given log; otherwise 0. */
     long nextIn(LogId log);
 
+    /** Returns whether a learner relays the values. That learner looks up their idempotency keys itself (rule U6). */
+    default boolean isRelayed() {
+        return false;
+    }
+
     /** Says that values are about to come, so that a producer without a session may open one meanwhile. */
     default void expectValues() {}
 

@@ -13,7 +13,7 @@ import java.net.ConnectException;
 import java.util.List;
 
 /**
- * The calls that a client makes to one learner, about streams and about trimmed instances. {@code toString} names the
+ * The calls that a client makes to one learner, about streams, keys and trimmed instances. {@code toString} names the
  * learner. An {@link IOException} means that the caller may try another learner.
  */
 public interface StreamCalls {
@@ -36,18 +36,14 @@ public interface StreamCalls {
         }
     }
 
-    /** Thrown when the only way to the cluster refuses the caller's token. */
+    /** Thrown when a learner refuses the caller's token, and the call must not be repeated. */
     final class DeniedException extends IOException {
 
         public DeniedException(Throwable refusal) {
             super(refusal.getMessage(), refusal);
         }
-    }
 
-    /** Thrown when the learner is reached, and says that it cannot answer now. */
-    final class NotReadyException extends IOException {
-
-        public NotReadyException(String message) {
+        public DeniedException(String message) {
             super(message);
         }
     }
@@ -74,9 +70,9 @@ public interface StreamCalls {
         throw new IOException("it gives no envelopes");
     }
 
-    /** Looks up the digests of idempotency keys on the learner's disk (rule U6). */
+    /** Looks up the digests of idempotency keys in the learner's index (rule U6). */
     default KeyFindings findKeys(List<Digest> keys) throws IOException, InterruptedException {
-        return KeyFindings.none(LogId.UNKNOWN, KeyFindings.State.NO_INDEX);
+        throw new IOException("it looks up no keys");
     }
 
     /** Says why a call has failed. The JDK's HTTP client gives no message for a connection that is refused. */
@@ -95,6 +91,7 @@ public interface StreamCalls {
                 case SubmissionEffect.AskLevel ask -> new LearnerAnswer.Level(ask.learner().streamLevel());
                 case SubmissionEffect.AskCheck ask ->
                         new LearnerAnswer.Found(ask.learner().check(ask.log(), ask.append()));
+                case SubmissionEffect.AskKeys ask -> new LearnerAnswer.Keys(ask.learner().findKeys(ask.keys()));
                 case SubmissionEffect.AskEnvelopes ask ->
                         new LearnerAnswer.Fetched(ask.learner().envelopes(ask.log(), ask.first()));
             };

@@ -1,10 +1,12 @@
 package io.synod.submission;
 
+import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.LearnerAnswer;
 import io.synod.submission.outcome.ValueOutcome;
+import java.util.List;
 
 /**
  * Something that the host of a {@link SubmissionMachine} must do: tell a caller a result, ask a learner, or set a
@@ -53,6 +55,9 @@ public sealed interface SubmissionEffect {
 
     /** The host must call {@link StreamCalls#check}. */
     record AskCheck(long number, StreamCalls learner, LogId log, AtomicAppend append) implements Ask {}
+
+    /** The host must call {@link StreamCalls#findKeys}. */
+    record AskKeys(long number, StreamCalls learner, List<Digest> keys) implements Ask {}
 
     /** The host must call {@link StreamCalls#envelopes}. */
     record AskEnvelopes(long number, StreamCalls learner, LogId log, long first) implements Ask {}

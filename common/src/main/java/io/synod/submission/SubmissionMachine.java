@@ -13,7 +13,9 @@ import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.LearnerAnswer;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -21,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes all decisions between the callers of a client node and its {@link Client}: which calls share an outcome,
- * whether streams may be used, which learner is asked, and whether a refused append is submitted again.
+ * whether an idempotency key or streams may be used, which learner is asked, and whether a refused append is submitted
+ * again.
  *
  * <p>The machine's <em>host</em> is {@link Submissions} or the simulation. The host calls the machine on the thread
  * that runs the client. It hands in the calls, the client's outputs and the learners' answers, and then carries out
@@ -41,6 +44,7 @@ public final class SubmissionMachine {
     private final ArrayDeque<SubmissionEffect> effects = new ArrayDeque<>();
     private final OutstandingCalls calls;
     private final LearnerQuestions questions;
+    private final KeyGate gate;
     private final AppendAttempts appends;
     private StreamCheckCache checkCache;
     /** The time of the input that is being handled. */
@@ -49,7 +53,8 @@ public final class SubmissionMachine {
     /**
      * Creates the machine of a client's producer. No other code may submit values to that producer.
      *
-     * @param deadlineNanos for how long the conditions of a refused append are brought up to date
+     * @param deadlineNanos for how long a key waits for its lookup, and the conditions of a refused append are brought
+     *     up to date
      * @param presentLog gives the log that the client's node is in
      * @param learners gives the present learners. The machine only names them in its effects, and never calls them
      * @param random chooses among the learners
@@ -67,8 +72,17 @@ public final class SubmissionMachine {
         this.checkCache = new StreamCheckCache(rules);
         this.calls = new OutstandingCalls(client, rules, this::onValuesEnded);
         this.questions = new LearnerQuestions(learners, random, rules, () -> inputNanos, effects::addLast);
-        this.appends = new AppendAttempts(client, calls, questions, rules, () -> inputNanos, effects::addLast);
+        this.gate = new KeyGate(client.isRelayed(), questions, rules, deadlineNanos, () -> inputNanos);
+        this.appends = new AppendAttempts(client, calls, gate, questions, rules, () -> inputNanos, effects::addLast);
         client.enableCatchUp();
+    }
+
+    /**
+     * Lets calls without keys overtake those whose keys wait for a lookup. It is for a host at which no caller relies
+     * on an order between the two kinds.
+     */
+    public void letCallsWithoutKeysOvertake() {
+        gate.letCallsWithoutKeysOvertake();
     }
 
     /** Removes and returns the oldest effect that the host has not taken yet; null if there is none. */
@@ -81,19 +95,14 @@ public final class SubmissionMachine {
      * without keys wait for {@link #flush}, and the client then takes all or none of them. But if a value is too large,
      * that value is refused, and the other values are submitted one by one.
      *
-     * <p>A value is not submitted while an earlier value with the same key has no outcome. It shares the earlier
-     * value's outcome if the two are equal, and is refused if they differ.
+     * <p>A key that the log's table may have forgotten is looked up first (rule U6), and later calls wait behind it. A
+     * value shares the outcome of an equal value with the same key that is under way.
      *
      * @param values one or more values; neither the list nor the values may be changed afterwards
      * @param keys the idempotency key of each value, null if none has one
      */
     public void submit(Object caller, List<Bytes> values, @Nullable List<ValueKey> keys, long nowNanos) {
-        inputNanos = nowNanos;
-        if (keys == null) {
-            calls.gather(caller, values);
-        } else {
-            calls.pass(caller, values, keys, nowNanos);
-        }
+        submit(caller, values, keys, List.of(), nowNanos);
     }
 
     /**
@@ -104,13 +113,31 @@ public final class SubmissionMachine {
      */
     public void submit(Object caller, List<Bytes> values, @Nullable List<ValueKey> keys, List<LogId> logs,
             long nowNanos) {
+        inputNanos = nowNanos;
+        if (gate.lets(keys != null)) {
+            pass(caller, values, keys, logs, Collections.emptyMap());
+        } else {
+            gate.hold(values.size(), keys == null ? List.of() : keys, known -> pass(caller, values, keys, logs, known));
+        }
+    }
+
+    private void pass(Object caller, List<Bytes> values, @Nullable List<ValueKey> keys, List<LogId> logs,
+            Map<Integer, ValueOutcome> known) {
+        if (known.size() == values.size()) {
+            known.forEach((index, outcome) -> onValuesEnded(caller, index, 1, outcome));
+            return;
+        }
         for (int i = 0; i < logs.size(); i++) {
             if (!client.expectLog(logs.get(i))) {
                 onValuesEnded(caller, 0, values.size(), new ValueOutcome.Refused(RefusalReason.NOT_SENT));
                 return;
             }
         }
-        submit(caller, values, keys, nowNanos);
+        if (keys == null) {
+            calls.gather(caller, values);
+        } else {
+            calls.pass(caller, values, keys, known, true, inputNanos);
+        }
     }
 
     /** Passes the waiting values to the client. The host calls this method after the last call of each round. */
@@ -248,6 +275,7 @@ public final class SubmissionMachine {
      */
     public void onNodeEnded(String why) {
         calls.endAll(new ValueOutcome.NodeFailed(why));
+        gate.endAll(new ValueOutcome.Refused(RefusalReason.NOT_RUNNING, why));
         LearnerAnswer.Denied denied = new LearnerAnswer.Denied(AppendOutcome.Obstacle.UNAVAILABLE, notRunning(why));
         // The appends end first, or each question that fails would make room for a new one.
         appends.failAll(denied);

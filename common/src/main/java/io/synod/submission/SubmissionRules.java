@@ -6,9 +6,12 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyFindings;
+import io.synod.protocol.stream.KeyOriginal;
 import io.synod.role.Deterministic;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules on which the outcomes of submitted values and appends depend. Each rule is a separate method, so that a
@@ -34,6 +37,12 @@ class SubmissionRules {
     /** Returns whether the second of two values with the same key repeats the first (rule T4). */
     boolean repeats(ValueKey first, ValueKey second) {
         return second.value().repeats(first.value().essence());
+    }
+
+    /** Returns the value that a learner's index has under a key; null if the log's table is to judge (rule U6). */
+    @Nullable
+    KeyOriginal originalOf(ValueKey key, KeyFindings found) {
+        return found.originals().get(key.digest());
     }
 
     /**

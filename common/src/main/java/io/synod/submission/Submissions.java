@@ -140,19 +140,25 @@ public final class Submissions implements OutputSink {
     private volatile StreamCheckCache checkCache;
     private volatile LongConsumer latencyNanos = nanos -> {};
 
-    /** Creates the object for a service, which asks each question to a learner on a virtual thread. */
+    /**
+     * Creates the object for a service, which asks each question to a learner on a virtual thread. The values of one
+     * request or WebSocket all have keys or all have none, so values without keys do not wait for any lookup of keys.
+     */
     public Submissions(Client client, EventLoop loop, long deadlineNanos, Supplier<LogId> presentLog,
             Supplier<? extends List<? extends StreamCalls>> learners) {
         this(Producer.of(client, 0), SubmissionLoop.of(loop), deadlineNanos, presentLog, learners,
                 learner -> question -> Thread.ofVirtual().name("synod-question").start(question));
+        machine.letCallsWithoutKeysOvertake();
     }
 
     /**
      * Creates the object for a client whose loop has not started yet. The node must pass its outputs to the object.
      *
-     * @param deadlineNanos for how long the conditions of a refused append are brought up to date
+     * @param deadlineNanos for how long a key waits for its lookup, and the conditions of a refused append are brought
+     *     up to date
      * @param presentLog gives the log that the client's node is in, on any thread
-     * @param learners gives the learners that are asked about streams. It runs on the loop's thread, and must not block
+     * @param learners gives the learners that are asked about streams and keys. It runs on the loop's thread, and must
+     *     not block
      * @param asking gives what runs the calls to a learner, which wait for their answers. The calls to one learner must
      *     not wait for those to another
      */

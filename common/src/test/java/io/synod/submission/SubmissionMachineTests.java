@@ -147,6 +147,12 @@ class SubmissionMachineTests {
             return producer.expectLog(log);
         }
 
+        /** {@link KeyGateTests} has the lookups of keys. */
+        @Override
+        public boolean isRelayed() {
+            return true;
+        }
+
         @Override
         public long nextIn(LogId log) {
             return log.equals(LOG) ? seenUpTo : 0;
@@ -260,11 +266,26 @@ class SubmissionMachineTests {
     }
 
     @Test
-    void anotherValueUnderTheKeyIsRefusedAtOnce() {
+    void anotherValueUnderAKeyThatIsUnderWayIsJudgedByTheLog() {
         submitWithKey("a", "one");
         submitWithKey("b", "another");
-        assertThat(effects()).containsExactly(
-                new ValuesEnded("b", 0, 1, new ValueOutcome.Refused(RefusalReason.KEY_OF_ANOTHER_VALUE)));
+        assertThat(effects()).isEmpty();
+        give(1, CONFLICT);
+        give(2, DECIDED);
+        assertThat(effects()).containsExactly(new ValuesEnded("a", 0, 1, CONFLICT),
+                new ValuesEnded("b", 0, 1, DECIDED));
+    }
+
+    @Test
+    void t7ACopyThatIsUnderWayDoesNotConfirmAConflict() {
+        learner.kind = Kind.CHANGED;
+        machine.append("a", append(KEY), nowNanos);
+        give(1, CONFLICT);
+        machine.append("copy", append(KEY), nowNanos);
+        assertThat(effectsAfterAnswers()).isEmpty();
+        give(2, CONFLICT);
+        give(3, DECIDED);
+        assertThat(effects()).contains(new AppendEnded("a", HELD));
     }
 
     @Test

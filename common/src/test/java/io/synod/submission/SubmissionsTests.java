@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.client.Client;
 import io.synod.client.ClientSettings;
+import io.synod.client.ValueKey;
+import io.synod.client.output.Admission;
 import io.synod.client.output.ClientOutput;
 import io.synod.client.output.RefusalReason;
 import io.synod.protocol.Bytes;
@@ -92,8 +94,36 @@ class SubmissionsTests {
     private final EventLoop loop = new EventLoop(new Node(NodeSettings.of(NodeType.CLIENT, 0, 7, 1, LAYOUT, 1_472),
             List.of(client), (_, _) -> {}, OutputSink.toAll(sinks), network, new SplittableRandom(2)), network);
     private final HeldLearner learner = new HeldLearner();
-    private final Submissions submissions =
-            new Submissions(client, loop, 0, () -> LogId.UNKNOWN, () -> List.of(learner));
+    private final Submissions submissions = new Submissions(new Relayed(Producer.of(client, 0)),
+            SubmissionLoop.of(loop), 0, () -> LogId.UNKNOWN, () -> List.of(learner), _ -> Thread::startVirtualThread);
+
+    /** Takes keys without a lookup, so that a test knows which values the client has. */
+    private record Relayed(Producer producer) implements Producer {
+        @Override
+        public Admission submit(List<Bytes> values, long nowNanos) {
+            return producer.submit(values, nowNanos);
+        }
+
+        @Override
+        public Admission submit(ValueKey key, Bytes value, long nowNanos) {
+            return producer.submit(key, value, nowNanos);
+        }
+
+        @Override
+        public boolean expectLog(LogId log) {
+            return producer.expectLog(log);
+        }
+
+        @Override
+        public long nextIn(LogId log) {
+            return producer.nextIn(log);
+        }
+
+        @Override
+        public boolean isRelayed() {
+            return true;
+        }
+    }
 
     /** A learner that reports its level only when the test lets it, and whose checks throw. */
     private static final class HeldLearner implements StreamCalls {

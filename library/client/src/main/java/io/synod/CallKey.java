@@ -28,7 +28,7 @@ final class CallKey {
 
     /**
      * Makes a call, and makes it anew while its key is refused. A twin has then used the key, and the next read finds
-     * its events. Nodes also refuse the key of a twin that is still under way, and that may yet fail.
+     * its events, as soon as the learner that is read has them.
      */
     static <R> R run(@Nullable String text, Function<@Nullable CallKey, R> call) {
         for (int attempt = 1;; attempt++) {

@@ -54,19 +54,19 @@ public class SubmissionConfiguration {
     }
 
     @Bean
-    Submitters submitters(Submissions submissions, Source source, ClientSettings settings, ServerNode node) {
-        Submitters submitters = new Submitters(submissions, source.client().oldKeys(), submissions::submit,
-                settings.queueValuesMax(), settings.queueBytesMax());
+    Submitters submitters(Submissions submissions, ClientSettings settings, ServerNode node) {
+        Submitters submitters = new Submitters(submissions, submissions::submit, settings.queueValuesMax(),
+                settings.queueBytesMax());
         submitters.setLimits(node.sharing());
         return submitters;
     }
 
     @Bean
-    SubmitHandlers submitHandlers(Submissions submissions, Source source, ClientSettings settings, ByteBudget budget,
+    SubmitHandlers submitHandlers(Submissions submissions, ClientSettings settings, ByteBudget budget,
             JsonMapper mapper) {
         Duration wait = Duration.ofNanos(settings.deadlineNanos()).plus(OUTCOME_MARGIN);
-        return new SubmitHandlers(submissions::submitInBatch, submissions, source.client().oldKeys(),
-                settings.valueBytesMax(), budget, wait, mapper);
+        return new SubmitHandlers(submissions::submitInBatch, submissions, settings.valueBytesMax(), budget, wait,
+                mapper);
     }
 
     @Bean

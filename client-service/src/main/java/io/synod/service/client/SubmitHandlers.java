@@ -7,7 +7,6 @@ import io.synod.boot.submit.PostedWrite;
 import io.synod.client.output.RefusalReason;
 import io.synod.node.api.IdempotencyKeyHeader;
 import io.synod.node.api.SubmitApi;
-import io.synod.node.client.OldKeys;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.sharing.Resource;
@@ -42,7 +41,6 @@ final class SubmitHandlers {
 
     private final BiFunction<Bytes, @Nullable Bytes, CompletableFuture<ValueOutcome>> submissions;
     private final Submissions appends;
-    private final OldKeys oldKeys;
     private final JsonMapper mapper;
     private final int valueBytesMax;
     private final ByteBudget budget;
@@ -58,13 +56,11 @@ final class SubmitHandlers {
     SubmitHandlers(
             BiFunction<Bytes, @Nullable Bytes, CompletableFuture<ValueOutcome>> submissions,
             Submissions appends,
-            OldKeys oldKeys,
             int valueBytesMax,
             ByteBudget budget,
             Duration wait,
             JsonMapper mapper) {
         this.appends = appends;
-        this.oldKeys = oldKeys;
         this.mapper = mapper;
         this.submissions = submissions;
         this.valueBytesMax = valueBytesMax;
@@ -149,13 +145,6 @@ final class SubmitHandlers {
 
     private String submit(PostedWrite write)
             throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
-        ValueOutcome known = oldKeys.outcomeOf(write.key(), () -> switch (write) {
-            case PostedWrite.Value value -> value.bytes();
-            case PostedWrite.Append append -> append.append().toBytes();
-        });
-        if (known != null) {
-            return outcome(known);
-        }
         return switch (write) {
             case PostedWrite.Value value -> submitValue(value);
             case PostedWrite.Append append -> submitAppend(append);
@@ -213,7 +202,7 @@ final class SubmitHandlers {
             case QUEUE_FULL -> overloaded("Too many values wait at this client.");
             case NO_LEADER -> notSubmitted(reason.name(), "No proposer led until the deadline.");
             case MALFORMED -> notSubmitted(reason.name(), "The proposers did not understand the client.");
-            case NOT_SENT, DENIED -> notSubmitted(reason.name(), !detail.isEmpty() ? detail
+            case NOT_SENT, DENIED -> notSubmitted(reason.name(), !detail.isEmpty() ? "It was not sent: " + detail + "."
                     : "It could not be sent before the deadline, or the cluster has changed to another log. A cluster"
                             + " does not answer while it has no quorum, cannot be reached, or has other keys than this"
                             + " service.");

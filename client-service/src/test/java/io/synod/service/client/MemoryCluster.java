@@ -13,6 +13,7 @@ import io.synod.learner.setup.LearnerSettings;
 import io.synod.proposer.Proposer;
 import io.synod.proposer.setup.ProposerSettings;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.Digest;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -21,6 +22,7 @@ import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyFindings;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.role.Output;
 import io.synod.role.Role;
@@ -105,6 +107,11 @@ public final class MemoryCluster implements AutoCloseable {
         @Override
         public int streamLevel() {
             return Levels.STREAMS;
+        }
+
+        @Override
+        public KeyFindings findKeys(List<Digest> keys) {
+            return KeyFindings.none(logId, KeyFindings.State.NEEDLESS);
         }
 
         @Override

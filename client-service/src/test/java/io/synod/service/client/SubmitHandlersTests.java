@@ -8,7 +8,6 @@ import io.synod.client.ValueKey;
 import io.synod.client.output.RefusalReason;
 import io.synod.node.api.Api;
 import io.synod.node.api.SubmitApi;
-import io.synod.node.client.OldKeys;
 import io.synod.node.http.Binding;
 import io.synod.node.http.CallServer;
 import io.synod.node.http.Guard;
@@ -40,7 +39,7 @@ class SubmitHandlersTests {
     private CompletableFuture<ValueOutcome> outcome = new CompletableFuture<>();
     private final ByteBudget budget = new ByteBudget(2 * VALUE_BYTES_MAX);
     private final SubmitHandlers handlers = new SubmitHandlers(this::submit,
-            new MemoryCluster().submissions(), new OldKeys(List::of, () -> false, 0), VALUE_BYTES_MAX, budget,
+            new MemoryCluster().submissions(), VALUE_BYTES_MAX, budget,
             Duration.ofMillis(10), JsonMapper.shared());
     private final CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, null, List.of(), List.of()),
             List.of(new Binding(SubmitApi.VALUE, handlers::value)));

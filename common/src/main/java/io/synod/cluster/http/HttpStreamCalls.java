@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Asks a learner in another process about streams, and for trimmed instances. */
+/** Asks a learner in another process about streams and keys, and for trimmed instances. */
 public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
 
     /** The URL path that both {@link #streamLevel} and {@link #check} call. */
@@ -92,14 +92,12 @@ public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
     public KeyFindings findKeys(List<Digest> keys) throws IOException, InterruptedException {
         Endpoint.Reply answer = learner.send("POST", KEYS_PATH, Map.of("Content-Type", "application/octet-stream"),
                 Endpoint.Body.of(KeyFindings.question(keys)), LEVEL_MAX);
-        // A learner of an earlier version may demand an operator's token for a POST that it does not know.
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND
-                || answer.status() == HttpURLConnection.HTTP_FORBIDDEN && streamLevel() > 0) {
-            return StreamCalls.super.findKeys(keys);
+        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+            return KeyFindings.none(LogId.UNKNOWN, KeyFindings.State.NO_INDEX);
         }
-        if (answer.status() == HttpURLConnection.HTTP_UNAVAILABLE
-                || answer.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
-            throw new NotReadyException(refusal(answer.status(), answer.body()));
+        if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                || answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+            throw new DeniedException(refusal(answer.status(), answer.body()));
         }
         if (answer.status() != HttpURLConnection.HTTP_OK) {
             throw new IOException(refusal(answer.status(), answer.body()));

@@ -246,8 +246,8 @@ public final class PaxosProperties {
     public static final Property<Duration> KEYS_KEPT_FOR = declare(
             "paxos.learner.keys-kept-for", STORAGE, new Time(true), "24h",
             "For how long a retry under an [idempotency"
-                    + " key](../build/applications.md#how-long-a-key-holds) is recognized by URL"
-                    + " and HTTP, within the retention. With 0, only `paxos.limits.keys-max` counts.");
+                    + " key](../build/applications.md#how-long-a-key-holds) is recognized,"
+                    + " within the retention. With 0, only `paxos.limits.keys-max` counts.");
     public static final Property<Integer> CHECKPOINTS_KEPT = declare(
             "paxos.learner.checkpoints-kept", STORAGE, new Whole(1, 1_000), "3",
             "How many checkpoints of each name the learner keeps.");
@@ -273,7 +273,7 @@ public final class PaxosProperties {
             "A session expires, and an idempotency key is forgotten, after going unused for this many instances.");
     public static final Property<Integer> KEYS_MAX = declare(
             "paxos.limits.keys-max", LIMITS, new Whole(SessionLimits.KEYS_FLOOR, SessionLimits.KEYS_MAX), "262144",
-            "How many idempotency keys are in memory. Older ones are found on disk, but not for clients on UDP.");
+            "How many idempotency keys are in the log's table. Older ones are found in a learner's index.");
 
     public static final Property<Verbosity> VERBOSITY = declare(
             "paxos.log.verbosity", LOGS, new Choice<>(Verbosity.class), "info",

@@ -43,8 +43,8 @@ public sealed interface LearnerNotice extends LearnerOutput {
     record ReproposeAsked(long first, long last) implements LearnerNotice {}
 
     /**
-     * Idempotency keys were forgotten before they expired, because the key table is full. A value that is retried with
-     * such a key would be delivered again. This notice is given for the first such key, and then after every
+     * Idempotency keys were forgotten before they expired, because the key table is full. Only a learner's index
+     * recognizes a retry with such a key (rule U6). This notice is given for the first such key, and then after every
      * {@code keysMax} further keys.
      *
      * @param count how many keys were forgotten early so far

@@ -17,8 +17,8 @@ import java.util.Map;
  */
 public record KeyFindings(LogId log, State state, Map<Digest, KeyOriginal> originals) {
 
-    /** A question has at most so many bytes, which are those of 4,096 keys. */
-    public static final int QUESTION_BYTES_MAX = 64 << 10;
+    public static final int QUESTION_KEYS_MAX = 4_096;
+    public static final int QUESTION_BYTES_MAX = QUESTION_KEYS_MAX * 2 * Long.BYTES;
     /** An answer, or the absence of a need for one, holds for so long. */
     public static final long FRESH_NANOS = 500_000_000;
 
@@ -28,9 +28,9 @@ public record KeyFindings(LogId log, State state, Map<Digest, KeyOriginal> origi
 
     /** What the learner has done. */
     public enum State {
-        /** The learner keeps no index of keys. */
+        /** The learner keeps no index of keys. Only learners before version 0.8.0 say so. */
         NO_INDEX,
-        /** The log's table has all keys, and will not forget any soon. */
+        /** The log's table has all keys and will not forget any soon, or keys are kept for no longer than that. */
         NEEDLESS,
         /** The index is needed, and does not cover the log now. */
         BEHIND,

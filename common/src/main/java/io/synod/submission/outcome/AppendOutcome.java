@@ -54,7 +54,7 @@ public sealed interface AppendOutcome {
         BEYOND_THE_END,
         /** The append would exceed the limit on the log's number of consumers (rule T8). */
         TOO_MANY_CONSUMERS,
-        /** A learner has refused the token of an application that is connected by URL. */
+        /** A learner has refused the application's token. */
         DENIED,
         /** No learner answered in time. */
         UNAVAILABLE

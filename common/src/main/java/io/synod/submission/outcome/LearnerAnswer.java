@@ -2,6 +2,7 @@ package io.synod.submission.outcome;
 
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
+import io.synod.protocol.stream.KeyFindings;
 
 /** The result of a question to a learner, as data. */
 public sealed interface LearnerAnswer {
@@ -14,6 +15,9 @@ public sealed interface LearnerAnswer {
 
     /** The result of {@link io.synod.submission.StreamCalls#envelopes}. */
     record Fetched(EnvelopePage page) implements LearnerAnswer {}
+
+    /** The result of {@link io.synod.submission.StreamCalls#findKeys}. */
+    record Keys(KeyFindings findings) implements LearnerAnswer {}
 
     /** The learner gave no answer, for the given reason. Another learner may answer. */
     record Silent(String why) implements LearnerAnswer {}

@@ -6,16 +6,19 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.synod.acceptor.view.AcceptorView;
+import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.learner.output.ValueRun;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.peer.BufferedExchange;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.reading.StreamChecks;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.message.AcceptorBeacon.Status;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.submission.outcome.ValueOutcome;
+import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -23,6 +26,7 @@ import java.net.DatagramSocket;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +65,7 @@ public final class InProcessCluster implements AutoCloseable {
     private final Path directory;
     private final Map<String, String> shared;
     private final Map<String, ServerNode> running = new ConcurrentHashMap<>();
-    /** Each learner serves those that catch up at a port of its own. */
+    /** Each learner serves its peers, and the client's lookups of keys, at its usual HTTP port. */
     private final Map<String, HttpServer> peerPorts = new HashMap<>();
     private final Map<String, Integer> refusals = new ConcurrentHashMap<>();
     private int submitted;
@@ -83,7 +87,7 @@ public final class InProcessCluster implements AutoCloseable {
             for (int id = 0; id < count.getValue(); id++) {
                 names.add(count.getKey() + "-" + id);
                 if (count.getKey().hosts(RoleType.LEARNER)) {
-                    servePeersOf(names.getLast());
+                    servePeersOf(names.getLast(), addresses.get(names.size() - 1));
                 }
             }
         }
@@ -91,12 +95,14 @@ public final class InProcessCluster implements AutoCloseable {
         start("client-0");
     }
 
-    /** Returns different addresses on the loopback whose UDP ports were free just now. */
+    /** Returns different addresses on the loopback whose UDP and HTTP ports were free just now. */
     public static List<String> freeAddresses(int count) {
         List<String> addresses = new ArrayList<>();
         while (addresses.size() < count) {
             int port = FIRST_PORT + PORTS_TRIED.getAndIncrement() % PORTS;
-            try (DatagramSocket _ = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
+            try (DatagramSocket _ = new DatagramSocket(port, InetAddress.getLoopbackAddress());
+                    ServerSocket _ =
+                            new ServerSocket(port + NodeType.HTTP_ABOVE_UDP, 1, InetAddress.getLoopbackAddress())) {
                 addresses.add("127.0.0.1:" + port);
             } catch (BindException _) {
                 // Another program has this port.
@@ -107,8 +113,9 @@ public final class InProcessCluster implements AutoCloseable {
         return addresses;
     }
 
-    private void servePeersOf(String name) throws IOException {
-        HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private void servePeersOf(String name, String udpAddress) throws IOException {
+        int port = PeerAddress.parse(udpAddress).port() + NodeType.HTTP_ABOVE_UDP;
+        HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         http.createContext("/peer", exchange -> {
             try (exchange) {
                 Integer status = refusals.get(exchange.getRequestURI().getPath());
@@ -125,13 +132,18 @@ public final class InProcessCluster implements AutoCloseable {
 
     private static void answer(@Nullable ServerNode node, HttpExchange exchange) throws IOException {
         try {
+            String path = exchange.getRequestURI().getPath();
             if (node != null) {
-                byte[] body = BufferedExchange.ask(node.learner(), exchange);
+                byte[] body = path.equals(HttpStreamCalls.KEYS_PATH)
+                        ? new StreamChecks(node.learner()).findKeys(exchange.getRequestBody())
+                        : BufferedExchange.ask(node.learner(), exchange);
                 exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, body.length);
                 exchange.getResponseBody().write(body);
             }
         } catch (ProblemException e) {
             exchange.sendResponseHeaders(e.status(), -1);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 

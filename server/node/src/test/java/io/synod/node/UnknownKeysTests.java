@@ -4,7 +4,6 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.file.StoreFiles;
-import io.synod.node.client.OldKeys;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.KeyIndex;
 import io.synod.protocol.Bytes;
@@ -13,6 +12,7 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.stream.KeyFindings;
 import io.synod.storage.EngineFiles;
+import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,8 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rule U6: an idempotency key that nobody has looked up is not taken for a new one. */
 @Tag("slow")
@@ -60,19 +58,13 @@ class UnknownKeysTests {
         return cluster.node(LEARNER).learner().calls().keys().find(List.of(QuotedKey.digest(FIRST_KEY)));
     }
 
-    /** Only the first start after version 0.5.0 does not wait. That version had neither level 6 nor a scrub. */
-    @ParameterizedTest
-    @CsvSource({"6, false, BEHIND", "5, true, BEHIND", "5, false, SEARCHED"})
-    void aLostIndexIsNotTakenForAnUpgrade(int level, boolean hasScrubbed, KeyFindings.State expected) throws Exception {
-        try (InProcessCluster cluster = cluster(level, 1)) {
+    /** At this level, a missing index may be that of an upgrade. Its keys are not taken for new ones either. */
+    @Test
+    void anIndexThatIsBeingMadeIsNotBelieved() throws Exception {
+        try (InProcessCluster cluster = cluster(5, 1)) {
             Path data = directory.resolve(LEARNER).resolve("learner");
             writeKeys(cluster);
-            var _ = cluster.node(LEARNER).learner().repairs().scrub();
-            until(() -> Files.exists(data.resolve("store/scrub")));
             cluster.stop(LEARNER);
-            if (!hasScrubbed) {
-                Files.delete(data.resolve("store/scrub"));
-            }
             StoreFiles.deleteTree(data.resolve(KeyIndex.DIRECTORY));
             // The link keeps the new index from becoming ready, as a long log would.
             Files.createSymbolicLink(data.resolve(KeyIndex.DIRECTORY), directory.resolve("unmounted/index"));
@@ -80,7 +72,7 @@ class UnknownKeysTests {
             cluster.start(LEARNER);
 
             assertThat(cluster.read(LEARNER)).hasSize(40_000);
-            assertThat(find(cluster).state()).isEqualTo(expected);
+            assertThat(find(cluster).state()).isEqualTo(KeyFindings.State.BEHIND);
         }
     }
 
@@ -113,18 +105,25 @@ class UnknownKeysTests {
         }
     }
 
-    /** The learners of this cluster have no HTTP port at which a client would look for them. */
     @Test
-    void aNewClientRefusesKeysWhileNoLearnerRunsButNotForWantOfHttp() throws Exception {
+    void aClientThatReachesNoIndexRefusesKeysAndTakesOtherValues() throws Exception {
         try (InProcessCluster cluster = cluster(Levels.OWN.highest(), 1)) {
-            List.of(LEARNER, "client-0").forEach(cluster::stop);
-            cluster.start("client-0", "client.deadline=7s");
-            OldKeys keys = cluster.node("client-0").client().oldKeys();
+            cluster.stop("client-0");
+            cluster.start("client-0", "client.deadline=2s");
+            cluster.refuse("/peer/keys", 502);
 
-            assertThat(keys.outcomeOf(FIRST_KEY, () -> FIRST_KEY)).asString().contains("NOT_SENT", "No learner says");
+            assertThat(submitFirstKey(cluster)).asString().contains("NOT_SENT", "502");
+            cluster.refuse("/peer/keys", 401);
+            assertThat(submitFirstKey(cluster)).asString().contains("DENIED", "http-token-file");
+            cluster.submit(1);
+            assertThat(cluster.read(LEARNER)).isEqualTo(cluster.submitted());
 
-            cluster.start(LEARNER);
-            until(() -> keys.outcomeOf(FIRST_KEY, () -> FIRST_KEY) == null);
+            cluster.serve("/peer/keys");
+            until(() -> submitFirstKey(cluster) instanceof ValueOutcome.Decided);
         }
+    }
+
+    private static ValueOutcome submitFirstKey(InProcessCluster cluster) {
+        return cluster.node("client-0").client().submissions().submitInBatch(FIRST_KEY, FIRST_KEY).join();
     }
 }

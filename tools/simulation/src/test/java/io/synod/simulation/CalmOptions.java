@@ -58,10 +58,22 @@ public final class CalmOptions {
         return with(ofChanges(layout, 1 << 20, 1, 1), trimMin, KeepingOptions.ALL, HistoryOptions.NONE);
     }
 
+    /** Returns the options of {@link #of}, with a table that holds only so many idempotency keys. */
+    public static Options ofKeys(ClusterLayout layout, boolean memory, int keysMax) {
+        SessionLimits usual = SessionLimits.DEFAULT;
+        return with(of(layout, memory, NETWORK), 1, KeepingOptions.ALL, HistoryOptions.NONE,
+                new SessionLimits(usual.sessionsMax(), usual.windowMax(), usual.expiryInstances(), keysMax));
+    }
+
     private static Options with(Options base, int trimMin, KeepingOptions keeping, HistoryOptions history) {
+        return with(base, trimMin, keeping, history, base.cluster().sessionLimits());
+    }
+
+    private static Options with(Options base, int trimMin, KeepingOptions keeping, HistoryOptions history,
+            SessionLimits limits) {
         ClusterOptions it = base.cluster();
         ClusterOptions cluster = new ClusterOptions(it.layout(), it.quorums(), it.clients(), it.memory(),
-                it.datagramBytesMax(), it.valueBytesMax(), it.heartbeatNanos(), it.sessionFloor(), it.sessionLimits(),
+                it.datagramBytesMax(), it.valueBytesMax(), it.heartbeatNanos(), it.sessionFloor(), limits,
                 it.producers(), it.clientWindow(), it.valuesPerInstanceMax(), it.inFlightMax(), it.storedInstancesMax(),
                 it.learnerWindow(), it.trimQuorum(), trimMin, 0, it.allTrim(), it.trimSlack(), it.tight(),
                 it.learnerMemory(), it.excludeNanos(), it.snapshotInstances(), it.sealed(), keeping);

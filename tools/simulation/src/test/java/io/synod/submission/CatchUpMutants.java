@@ -53,6 +53,11 @@ public final class CatchUpMutants {
         }
 
         @Override
+        public boolean isRelayed() {
+            return producer.isRelayed();
+        }
+
+        @Override
         public void enableCatchUp() {
             producer.enableCatchUp();
         }

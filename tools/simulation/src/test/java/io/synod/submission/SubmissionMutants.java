@@ -4,11 +4,14 @@ import io.synod.client.ValueKey;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyFindings;
+import io.synod.protocol.stream.KeyOriginal;
 import io.synod.simulation.node.Roles;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** Submission machines that are broken on purpose, each at one point. */
 public final class SubmissionMutants {
@@ -41,6 +44,17 @@ public final class SubmissionMutants {
             @Override
             boolean repeats(ValueKey first, ValueKey second) {
                 return true;
+            }
+        });
+    }
+
+    /** A key that a learner has found in its index is submitted all the same. */
+    public static Roles ignoresTheIndexOfKeys() {
+        return with(new SubmissionRules() {
+            @Override
+            @Nullable
+            KeyOriginal originalOf(ValueKey key, KeyFindings found) {
+                return null;
             }
         });
     }

@@ -1,6 +1,5 @@
 package io.synod.service.client.socket;
 
-import io.synod.node.client.OldKeys;
 import io.synod.node.reading.subscription.EndingWebSocket;
 import io.synod.node.sharing.Pool;
 import io.synod.node.sharing.Resource;
@@ -14,7 +13,6 @@ import io.synod.submission.concurrent.ByteBudget;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -57,7 +55,6 @@ public final class Submitters implements SmartLifecycle {
 
     private final Submissions submissions;
     private final Values target;
-    private final OldKeys oldKeys;
     private final int slice;
     private final int overheadBytes;
     private final int bytesMax;
@@ -72,10 +69,9 @@ public final class Submitters implements SmartLifecycle {
      * @param queueValuesMax how many values the client's queue holds
      * @param queueBytesMax how many bytes the client's queue holds
      */
-    public Submitters(Submissions submissions, OldKeys oldKeys, Values target, int queueValuesMax, long queueBytesMax) {
+    public Submitters(Submissions submissions, Values target, int queueValuesMax, long queueBytesMax) {
         this.submissions = submissions;
         this.target = target;
-        this.oldKeys = oldKeys;
         int values = Math.max(1, queueValuesMax / 2);
         slice = Math.min(SLICE, values);
         bytesMax = Math.clamp(queueBytesMax / 2, 1, BYTES_MAX);
@@ -127,26 +123,8 @@ public final class Submitters implements SmartLifecycle {
         open.remove(submitter);
     }
 
-    /** Submits values as soon as there is room for them, except those whose keys were used long ago. */
+    /** Submits values as soon as there is room for them. */
     void submit(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes, Pool.Hold own)
-            throws InterruptedException {
-        Map<Integer, ValueOutcome> known = keys == null ? Map.of() : oldKeys.outcomesOf(keys, values::get);
-        if (keys == null || known.isEmpty()) {
-            pass(values, keys, outcomes, own);
-            return;
-        }
-        for (int i = 0; i < values.size(); i++) {
-            int at = i;
-            ValueOutcome outcome = known.get(at);
-            if (outcome == null) {
-                pass(List.of(values.get(at)), List.of(keys.get(at)), (_, _, told) -> outcomes.accept(at, 1, told), own);
-            } else {
-                outcomes.accept(at, 1, outcome);
-            }
-        }
-    }
-
-    private void pass(List<Bytes> values, @Nullable List<Bytes> keys, Submissions.Outcomes outcomes, Pool.Hold own)
             throws InterruptedException {
         long bytes = 0;
         for (Bytes value : values) {
@@ -159,11 +137,6 @@ public final class Submitters implements SmartLifecycle {
     /** Submits an append as soon as there is room for it. The append takes the room of a value with a key. */
     void append(AtomicAppend append, @Nullable Bytes key, LogId log, Consumer<AppendOutcome> outcome, Pool.Hold own)
             throws InterruptedException {
-        ValueOutcome repeat = oldKeys.outcomeOf(key, append::toBytes);
-        if (repeat != null) {
-            outcome.accept(new AppendOutcome.Submitted(repeat));
-            return;
-        }
         submissions.submit(append, key, log, bytes -> {
             int taken = takeRoom(1, bytes, true, own);
             return known -> {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.client.output.RefusalReason;
-import io.synod.node.client.OldKeys;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.service.client.MemoryCluster;
@@ -68,7 +67,7 @@ class SubmitWebSocketTests {
         @Bean
         @Primary
         Submitters testSubmitters(BlockingQueue<Submitted> submitted, Submissions submissions) {
-            return new Submitters(submissions, new OldKeys(List::of, () -> false, 0),
+            return new Submitters(submissions,
                     (values, keys, outcomes) -> submitted.add(new Submitted(values, keys, outcomes)), 65_536, 32 << 20);
         }
     }
@@ -298,7 +297,7 @@ class SubmitWebSocketTests {
     @Test
     void valuesThatAreSubmittedTogetherFitIntoTheQueue() {
         Submitters few =
-                new Submitters(new MemoryCluster().submissions(), new OldKeys(List::of, () -> false, 0),
+                new Submitters(new MemoryCluster().submissions(),
                         (_, _, _) -> {}, 5, 100);
         List<Bytes> values = bytes("a", "b", "c", "d", "e", "x".repeat(60), "f");
         assertThat(few.endOfSlice(values, 0, false)).isEqualTo(2);

@@ -163,6 +163,11 @@ public final class RemoteProducer implements Producer {
     }
 
     @Override
+    public boolean isRelayed() {
+        return true;
+    }
+
+    @Override
     public void expectValues() {
         claimsAhead = state == State.UNCLAIMED;
     }

@@ -20,12 +20,14 @@ import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.StreamErasures;
 import io.synod.node.reading.StreamPages;
+import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyFindings;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.read.ListRequest;
 import io.synod.read.LogEnd;
@@ -39,6 +41,7 @@ import java.io.OutputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -202,6 +205,31 @@ final class InProcessLearner implements LearnerCalls {
         public AppendFindings check(LogId log, AtomicAppend append)
                 throws IOException, InterruptedException, ImpossibleException {
             return ask(calls -> calls.check(log, append));
+        }
+
+        @Override
+        public KeyFindings findKeys(List<Digest> keys) throws IOException, InterruptedException {
+            return readAnywhere(peer -> {
+                KeyFindings found = peer.streams().findKeys(keys);
+                if (found.state() == KeyFindings.State.BEHIND || found.state() == KeyFindings.State.NO_INDEX) {
+                    throw new IOException("it cannot look the keys up");
+                }
+                return found;
+            }, learner -> findOwnKeys(learner, keys));
+        }
+
+        /** Whatever hinders this member's learner, another member may know the keys. */
+        private static KeyFindings findOwnKeys(LearnerPart learner, List<Digest> keys) throws InterruptedException {
+            KeyFindings found;
+            try {
+                found = new StreamChecks(learner).findKeys(keys);
+            } catch (ProblemException e) {
+                throw e.elsewhere();
+            }
+            if (found.state() == KeyFindings.State.BEHIND) {
+                throw ProblemException.unavailable("it has no quorum, or its index of keys is not ready").elsewhere();
+            }
+            return found;
         }
 
         @Override

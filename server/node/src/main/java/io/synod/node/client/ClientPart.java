@@ -33,17 +33,16 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The client of a node, through which other threads submit values. Thread-safe. */
-public record ClientPart(ClientSettings settings, OldKeys oldKeys, Submissions submissions, RoleProbe<ClientView> probe)
+public record ClientPart(ClientSettings settings, Submissions submissions, RoleProbe<ClientView> probe)
         implements RolePart {
 
-    /** @param learners gives the learners that are asked about streams */
+    /** @param learners gives the learners that are asked about streams and keys */
     public static ClientPart of(NodeDescription description, Node node, EventLoop loop, Client role,
             Supplier<List<StreamCalls>> learners) {
         ClientSettings settings = settings(description);
-        OldKeys oldKeys = new OldKeys(learners, new LearnerPing(node, loop), settings.deadlineNanos());
         Submissions submissions =
                 new Submissions(role, loop, settings.deadlineNanos(), () -> node.memberships().logId(), learners);
-        return new ClientPart(settings, oldKeys, submissions, new ClientProbe(role, description.quorums()));
+        return new ClientPart(settings, submissions, new ClientProbe(role, description.quorums()));
     }
 
     /**
@@ -91,15 +90,5 @@ public record ClientPart(ClientSettings settings, OldKeys oldKeys, Submissions s
     @Override
     public OutputSink outputs() {
         return OutputSink.toAll(List.of(submissions, new ClientStatusLogger()));
-    }
-
-    @Override
-    public void start() {
-        oldKeys.start();
-    }
-
-    @Override
-    public void stop() {
-        oldKeys.stop();
     }
 }

@@ -15,7 +15,7 @@ import io.synod.submission.outcome.AppendOutcome;
 import java.io.IOException;
 import java.util.List;
 
-/** Asks a learner in this process about streams. */
+/** Asks a learner in this process about streams and keys. */
 public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls.InThisProcess {
 
     @Override
@@ -57,7 +57,7 @@ public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls.I
         try {
             return checks.findKeys(keys);
         } catch (ProblemException e) {
-            throw new NotReadyException(String.valueOf(e.getMessage()));
+            throw new IOException(e.getMessage(), e);
         }
     }
 

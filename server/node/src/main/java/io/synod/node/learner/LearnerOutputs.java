@@ -177,13 +177,9 @@ final class LearnerOutputs implements OutputSink {
                             + "gets the rest from acceptors from instance {} on",
                             reached.next());
             case LearnerNotice.KeysForgotten forgotten ->
-                    log.warn(
-                            "{} idempotency keys were forgotten before their time, since no more than {} are kept"
-                                    + " (paxos.limits.keys-max when the log was formed): a value that is "
-                                    + "retried with one of those keys is delivered a second time if it comes over"
-                                    + " UDP, or after paxos.learner.keys-kept-for",
-                            forgotten.count(),
-                            forgotten.keysMax());
+                    log.info("{} idempotency keys have left the log's table, which holds {} (paxos.limits.keys-max). A"
+                            + " retry with one of them is found in the index, for paxos.learner.keys-kept-for",
+                            forgotten.count(), forgotten.keysMax());
             case LearnerNotice.ReproposeAsked asked -> onReproposeAsked(asked);
         }
     }

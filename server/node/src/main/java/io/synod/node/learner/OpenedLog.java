@@ -5,13 +5,12 @@ import io.synod.learner.setup.SuspectLog;
 import io.synod.node.learner.call.KeyLookup;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.index.IndexEngine;
 import io.synod.node.learner.index.KeyIndex;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.Availability;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSources;
-import io.synod.node.learner.repair.Scrubber;
-import io.synod.protocol.Levels;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.IncompatibleNodeException;
 import org.jspecify.annotations.Nullable;
@@ -52,16 +51,14 @@ record OpenedLog(LearnerStorage storage, DeliveredLog log, @Nullable CheckpointS
                         platform.indexEngine(), platform.scheduler()));
     }
 
-    /** Opens the index of idempotency keys. The scrub must not have begun in this process. */
-    KeyLookup openKeys(Learner role, ReadIndexes readIndexes) {
+    /** Opens the index of idempotency keys, which lies where the log does: on the disk, or in memory. */
+    KeyLookup openKeys(ReadIndexes readIndexes) {
         LearnerServiceSettings settings = storage.configuration();
         LearnerPlatform platform = storage.platform();
-        KeyIndex onDisk = !settings.isDurable() || settings.keysKeptFor().isZero() ? null
-                : new KeyIndex(log, index, settings.directory(), platform.indexEngine(), settings.keysKeptFor(),
-                        platform.scheduler());
-        // Level 6 and the scrub came with the index, so each of them proves that a missing index was lost.
-        boolean mayBeUpgraded = log.last() > 0 && settings.continuation() == null
-                && role.logState().nextLevel() < Levels.BARE_CHECKPOINTS && !Scrubber.hasRunIn(settings.directory());
-        return new KeyLookup(log, onDisk, readIndexes, mayBeUpgraded, platform.scheduler());
+        KeyIndex keys = settings.keysKeptFor().isZero() ? null
+                : new KeyIndex(log, index, settings.directory(),
+                        settings.isDurable() ? platform.indexEngine() : IndexEngine.Opener.MEMORY,
+                        settings.keysKeptFor(), platform.scheduler());
+        return new KeyLookup(log, keys, readIndexes, settings.isDurable(), platform.scheduler());
     }
 }

@@ -59,7 +59,7 @@ public record ServedCalls(ReadIndexes readIndexes, Relays relays, KeyLookup keys
         QuietRenewals renewals = new QuietRenewals(settings.id(), consumers, host.memberships(), scheduler);
         OwnAppends appends = new OwnAppends(relays, role.relay(), loop, random, scheduler);
         LeaseCall leaseCall = new LeaseCall(peers);
-        return new ServedCalls(reads, relays, opened.openKeys(role, reads), consumers,
+        return new ServedCalls(reads, relays, opened.openKeys(reads), consumers,
                 new ConsumerCalls(consumers, appends, renewals, reads, scheduler), renewals, leaseCall,
                 new LeaseSender(leaseCall), messages,
                 new LogSummaries(consumers, messages, store, onDisk),

@@ -2,10 +2,12 @@ package io.synod.simulation.call;
 
 import io.synod.node.client.InProcessStreamCalls;
 import io.synod.node.reading.StreamChecks;
+import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.KeyFindings;
 import io.synod.simulation.learner.Answer;
 import io.synod.simulation.learner.HostedLearner;
 import io.synod.simulation.learner.LearnerHttp;
@@ -95,6 +97,11 @@ public final class LearnerRequests {
         @Override
         public EnvelopePage envelopes(LogId log, long first) throws IOException {
             return EnvelopePage.read(checks().envelopes(log, first).toBytes());
+        }
+
+        @Override
+        public KeyFindings findKeys(List<Digest> keys) throws IOException, InterruptedException {
+            return KeyFindings.read(checks().findKeys(keys).toBytes());
         }
 
         @Override

@@ -82,6 +82,11 @@ final class WatchedProducer implements Producer {
     }
 
     @Override
+    public boolean isRelayed() {
+        return producer.isRelayed();
+    }
+
+    @Override
     public void expectValues() {
         producer.expectValues();
     }

@@ -58,7 +58,7 @@ class OldKeysIT {
             }
             launcher.run("erase", "person", "--yes", "--wait").requireOk();
 
-            assertThat(cluster.log("replica-0")).contains("idempotency keys were forgotten");
+            assertThat(cluster.log("replica-0")).contains("idempotency keys have left the log's table");
             assertThat(placesOfAll(cluster, log)).isEqualTo(first);
             assertThat(cluster.submit("client-0", "posted", "another").status()).isEqualTo(422);
             assertThatThrownBy(log.append("another", "score-1")::join).hasMessageContaining("key");

@@ -34,26 +34,21 @@ public final class KeyLookup implements AutoCloseable {
     private final DeliveredLog log;
     private final @Nullable KeyIndex index;
     private final ReadIndexes readIndexes;
+    private final boolean hasDisk;
     private final Scheduler scheduler;
     private volatile SessionLimits limits = SessionLimits.DEFAULT;
     private volatile boolean isNeeded;
-    private volatile boolean isFirstBuild;
-    private volatile boolean hasCaughtUp;
     private volatile @Nullable Present present;
     private volatile long warnedNanos;
 
-    /**
-     * @param index null if this learner keeps none
-     * @param mayBeUpgraded whether only versions without the index have run on the store. Writers then do not wait
-     *     for the first index, or the upgrade of a large log would stop them
-     */
-    public KeyLookup(DeliveredLog log, @Nullable KeyIndex index, ReadIndexes readIndexes, boolean mayBeUpgraded,
+    /** @param index null if the operator wants keys to hold only for as long as the log's table has them */
+    public KeyLookup(DeliveredLog log, @Nullable KeyIndex index, ReadIndexes readIndexes, boolean hasDisk,
             Scheduler scheduler) {
         this.log = log;
         this.index = index;
         this.readIndexes = readIndexes;
         this.scheduler = scheduler;
-        this.isFirstBuild = mayBeUpgraded && index != null && !index.exists();
+        this.hasDisk = hasDisk;
         this.warnedNanos = scheduler.nanoTime() - WARNING_NANOS;
     }
 
@@ -72,7 +67,7 @@ public final class KeyLookup implements AutoCloseable {
         }
     }
 
-    /** Returns null if this learner keeps no index. */
+    /** Returns null if keys are kept only by the log's table. */
     public @Nullable KeyIndex index() {
         return index;
     }
@@ -85,18 +80,20 @@ public final class KeyLookup implements AutoCloseable {
     /**
      * Answers a client's question, within about two seconds.
      *
-     * @throws ProblemException if this learner does not know where the log ends
+     * @throws ProblemException if this learner does not know where the log ends, or only other members keep its past
      */
     public KeyFindings find(List<Digest> keys) throws InterruptedException {
-        if (index == null) {
-            return KeyFindings.none(log.logId(), KeyFindings.State.NO_INDEX);
-        }
-        if (!isNeeded && (!hasCaughtUp || log.availability().halted() != null)) {
+        if (index != null && !isNeeded && !isFresh(present)) {
+            // A learner that is cut off would never see the table fill.
+            long begunNanos = scheduler.nanoTime();
             var unused = readIndexes.await(WAIT_MILLIS);
-            hasCaughtUp = true;
+            present = new Present(log.last(), begunNanos);
         }
         if (!isNeeded) {
             return KeyFindings.none(log.logId(), KeyFindings.State.NEEDLESS);
+        }
+        if (!hasDisk && log.cluster().first() < log.first()) {
+            throw ProblemException.unavailable("this learner has no disk, and another member may keep older keys");
         }
         // A question without keys asks only for the need, and must not begin an index in a log that has no keys.
         Map<Digest, KeyOriginal> found = keys.isEmpty() ? Map.of() : findIfCurrent(keys);
@@ -108,8 +105,11 @@ public final class KeyLookup implements AutoCloseable {
     /** Returns the originals of the old keys among some; null if the caller must {@link #awaitAndFind}. */
     public @Nullable Map<Digest, KeyOriginal> findIfCurrent(List<Digest> keys) {
         Present known = present;
-        return known == null || scheduler.nanoTime() - known.nanos > KeyFindings.FRESH_NANOS ? null
-                : search(keys, known.instance);
+        return known != null && isFresh(known) ? search(keys, known.instance) : null;
+    }
+
+    private boolean isFresh(@Nullable Present known) {
+        return known != null && scheduler.nanoTime() - known.nanos <= KeyFindings.FRESH_NANOS;
     }
 
     /** As {@link #findIfCurrent}, but waits up to two seconds for the index to reach the present. */
@@ -122,9 +122,7 @@ public final class KeyLookup implements AutoCloseable {
             return null;
         }
         long last = log.last();
-        // The first index of an upgraded log is waited for only once, which is enough for a small log.
-        long waitMillis = isFirstBuild && present != null ? 0 : WAIT_MILLIS;
-        var unused = Objects.requireNonNull(index).await(last, Duration.ofMillis(waitMillis));
+        var unused = Objects.requireNonNull(index).await(last, Duration.ofMillis(WAIT_MILLIS));
         present = new Present(last, begunNanos);
         Map<Digest, KeyOriginal> found = search(keys, last);
         if (found == null) {
@@ -136,14 +134,7 @@ public final class KeyLookup implements AutoCloseable {
     }
 
     private @Nullable Map<Digest, KeyOriginal> search(List<Digest> keys, long through) {
-        Map<Digest, KeyOriginal> found = Objects.requireNonNull(index).find(keys, through, limits);
-        if (found == null && isFirstBuild) {
-            warn("The index of idempotency keys is being made. Until then, a retry is recognized only among the last "
-                    + limits.keysMax() + " keys");
-            return Map.of();
-        }
-        isFirstBuild = false;
-        return found;
+        return Objects.requireNonNull(index).find(keys, through, limits);
     }
 
     private void warn(String line) {

@@ -18,6 +18,9 @@ public interface IndexEngine extends AutoCloseable {
         /** The engine of production. */
         Opener ROCKS = RocksIndexEngine::open;
 
+        /** The engine of a {@link KeyTable} at a learner without a disk. Nothing may touch its directory. */
+        Opener MEMORY = directory -> new MemoryKeyEngine();
+
         IndexEngine open(Path directory) throws IOException;
     }
 

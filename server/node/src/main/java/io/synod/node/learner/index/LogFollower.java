@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a table on the disk in step with the delivered log. Such a table only repeats what the log has, so it is
+ * Keeps a table in step with the delivered log. Such a table only repeats what the log has, so it is
  * deleted and made again whenever it fails or no longer fits. Thread-safe.
  */
 final class LogFollower<T> implements AutoCloseable {
@@ -88,7 +88,11 @@ final class LogFollower<T> implements AutoCloseable {
 
     /** Returns whether this process or an earlier one has begun the table. */
     boolean exists() {
-        return started.get() || Files.exists(directory);
+        return started.get() || isOnDisk();
+    }
+
+    private boolean isOnDisk() {
+        return !opener.equals(IndexEngine.Opener.MEMORY) && Files.exists(directory);
     }
 
     /** Has the log followed from now on. The call does not wait. */
@@ -182,7 +186,7 @@ final class LogFollower<T> implements AutoCloseable {
         if (isOutdated) {
             closeTable();
             // An operator's link to a volume that is not mounted yet must stay.
-            if (Files.exists(directory)) {
+            if (isOnDisk()) {
                 StoreFiles.deleteTree(directory);
             }
             isOutdated = false;

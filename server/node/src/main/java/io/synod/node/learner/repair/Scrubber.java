@@ -72,11 +72,6 @@ public final class Scrubber implements Need {
         return directory.resolve(BackupLayout.STORE).resolve("scrub");
     }
 
-    /** Returns whether a scrub has ever noted its progress in a learner's data directory. */
-    public static boolean hasRunIn(Path directory) {
-        return !Files.notExists(noteIn(directory));
-    }
-
     private static Scrub.Progress noted(Path note) {
         try {
             if (!Files.notExists(note)) {

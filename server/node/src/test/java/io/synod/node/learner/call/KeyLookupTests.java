@@ -12,9 +12,8 @@ import static org.mockito.Mockito.when;
 
 import io.synod.answer.ProblemType;
 import io.synod.node.learner.index.KeyIndex;
-import io.synod.node.learner.log.Availability;
+import io.synod.node.learner.log.ClusterLog;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.log.Logs;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Digest;
 import io.synod.protocol.SessionLimits;
@@ -38,7 +37,7 @@ class KeyLookupTests {
     private final KeyIndex index = mock();
     private final ReadIndexes readIndexes = mock();
     private final Scheduler scheduler = mock();
-    private final KeyLookup lookup = new KeyLookup(log, index, readIndexes, false, scheduler);
+    private final KeyLookup lookup = new KeyLookup(log, index, readIndexes, true, scheduler);
 
     /** The index has reached instance 9, where the log ends. */
     @BeforeEach
@@ -74,13 +73,12 @@ class KeyLookupTests {
     }
 
     @Test
-    void aHaltedLearnerDoesNotCallTheIndexNeedless() throws InterruptedException {
+    void aLearnerThatIsCutOffDoesNotCallTheIndexNeedless() throws InterruptedException {
         assertThat(lookup.find(KEYS).state()).isEqualTo(KeyFindings.State.NEEDLESS);
-        Availability availability = Logs.inMemory(2, 1).availability();
-        availability.stop("its store has failed", false);
-        when(log.availability()).thenReturn(availability);
-        when(readIndexes.await(anyLong())).thenThrow(ProblemException.unavailable(ProblemType.STOPPED, "stopped"));
+        when(readIndexes.await(anyLong())).thenThrow(ProblemException.unavailable(ProblemType.NO_QUORUM, "cut off"));
+        assertThat(lookup.find(KEYS).state()).isEqualTo(KeyFindings.State.NEEDLESS);
 
+        when(scheduler.nanoTime()).thenReturn(1 + KeyFindings.FRESH_NANOS);
         assertThatThrownBy(() -> lookup.find(KEYS)).isInstanceOf(ProblemException.class);
     }
 
@@ -99,13 +97,22 @@ class KeyLookupTests {
     }
 
     @Test
-    void onlyTheFirstIndexAfterAnUpgradeMayLag() throws InterruptedException {
-        KeyLookup upgraded = new KeyLookup(log, index, readIndexes, true, scheduler);
-        when(log.last()).thenReturn(10L, 10L, 9L, 10L);
+    void anIndexThatLagsIsNotBelieved() throws InterruptedException {
+        when(log.last()).thenReturn(10L);
 
         assertThat(lookup.awaitAndFind(KEYS)).isNull();
-        assertThat(upgraded.awaitAndFind(KEYS)).isEmpty();
-        assertThat(upgraded.awaitAndFind(KEYS)).isEqualTo(FOUND);
-        assertThat(upgraded.awaitAndFind(KEYS)).isNull();
+    }
+
+    @Test
+    void aLearnerInMemoryLeavesTheAnswerToAMemberThatKeepsMore() throws InterruptedException {
+        ClusterLog cluster = mock();
+        when(log.cluster()).thenReturn(cluster);
+        when(log.first()).thenReturn(5L);
+        when(cluster.first()).thenReturn(5L, 1L);
+        KeyLookup inMemory = new KeyLookup(log, index, readIndexes, false, scheduler);
+        inMemory.onState(9, LIMITS.keysMax(), LIMITS);
+
+        assertThat(inMemory.find(KEYS).originals()).isEqualTo(FOUND);
+        assertThatThrownBy(() -> inMemory.find(KEYS)).hasMessageContaining("another member may keep older keys");
     }
 }
