@@ -280,7 +280,7 @@ final class InProcessLearner implements LearnerCalls {
         }
         return newest == null ? new Newest.None()
                 : new Newest.Has(newest.instance(),
-                        Duration.ofMillis(System.currentTimeMillis() - newest.timeMillis()));
+                        Duration.ofMillis(learner.log().clock().presentMillis() - newest.timeMillis()));
     }
 
     @Override

@@ -45,7 +45,7 @@ record OpenedLog(LearnerStorage storage, DeliveredLog log, @Nullable CheckpointS
                 : new CheckpointStore(settings.directory().resolve(CheckpointStore.DIRECTORY),
                         settings.checkpointsKept(), log::logId, log::last, () -> host.newest().level(),
                         () -> storage.store().freeBytes() - settings.freeBytesMin(),
-                        platform.scheduler()::currentTimeMillis, former);
+                        log.clock()::presentMillis, former);
         return new OpenedLog(storage, log, checkpoints,
                 new StreamIndex(log, settings.isDurable() ? settings.directory().resolve(StreamIndex.DIRECTORY) : null,
                         platform.indexEngine(), platform.scheduler()));
