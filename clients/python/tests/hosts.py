@@ -258,8 +258,8 @@ class MockHost(ThreadingHTTPServer):
         """Makes the pages that are not linearizable end at this instance, as behind a balancer with a slow learner."""
         self.outdated: MockLog | None = None
         """If present, it serves the pages that are not linearizable, so they also lack later erasures."""
-        self.linearizable: Literal["confirms", "ignores", "refuses"] = "confirms"
-        """What the host does with the parameter of that name."""
+        self.ignores_linearizable = False
+        """Makes the host answer a linearizable request with a page that no quorum has confirmed."""
         self.reads: list[str] = []
         """The reads that have arrived, such as `values 3:0 linearizable`."""
         self.requests: list[str] = []
@@ -288,16 +288,13 @@ class MockHost(ThreadingHTTPServer):
                 connection.shutdown(socket.SHUT_RDWR)
 
     def read(self, kind: str, query: dict[str, list[str]]) -> Json:
-        # Pages are linearizable unless they ask for less, except at a host that does not know the parameter.
-        is_asked = query.get("linearizable", ["true" if self.linearizable == "confirms" else "false"]) == ["true"]
+        is_asked = query.get("linearizable") != ["false"]
         self.reads.append(" ".join([kind, *query.get("from", ()), *(["linearizable"] if is_asked else [])]))
         page = self.log.page if kind == "values" else self.log.streams
         self.requests.append("linearizable" if is_asked else "page")
-        if "linearizable" in query and self.linearizable == "refuses":
-            return {"problem": "bad-request", "detail": "there is no parameter 'linearizable'"}
         if self.outdated and not is_asked:
             return self.outdated.page(query, None)
-        if not is_asked or self.linearizable == "ignores":
+        if not is_asked or self.ignores_linearizable:
             return page(query, self.behind_at or self.frozen_at)
         self.has_quorum.wait()
         return {"readIndex": self.log.last} | page(query, None)

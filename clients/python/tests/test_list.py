@@ -28,7 +28,7 @@ def test_a_list_comes_in_pages_with_the_last_position_and_time(log: synod.Log[in
 
 def lag(host: MockHost) -> None:
     host.behind_at = 1
-    host.linearizable = "refuses"
+    host.ignores_linearizable = True
 
 
 @pytest.mark.parametrize("fail", [MockHost.hang, MockHost.cut_off, lag])

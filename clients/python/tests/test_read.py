@@ -263,19 +263,6 @@ def test_a_read_and_a_list_take_one_request_each(log: synod.Log[int], hosts: lis
     assert hosts[0].reads == ["values earliest linearizable", "streams linearizable"]
 
 
-@pytest.mark.parametrize("way", ["ignores", "refuses"])
-def test_a_read_is_linearizable_when_a_balancer_turns_to_an_old_learner(
-    log: synod.Log[int], hosts: list[MockHost], way: Any
-) -> None:
-    log.stream("s").read()
-    hosts[0].behind_at = 1
-    hosts[0].linearizable = hosts[1].linearizable = way
-    log.append(1, streams="s")
-    assert (log.stream("s").read().values, len(log.list_streams().streams)) == ([1], 1)
-    assert hosts[1].reads[-2:] == ["position", "streams"]
-    assert "streams linearizable" not in hosts[1].reads
-
-
 def test_the_last_values_come_newest_first_over_several_pages(log: synod.Log[int], hosts: list[MockHost]) -> None:
     for number in range(14):
         log.append(number, streams="ab"[number % 2])

@@ -23,8 +23,6 @@ interface Paged {
   readonly readIndex?: number;
 }
 
-/** For so long a host that could not confirm a page is not asked to. It may be upgraded afterwards. */
-const OLD_HOST_MILLIS = 10_000;
 const NO_LOG = '0000000000000000';
 /** A learner without a quorum says so after this time, which gives a better error than its silence would. */
 const READ_INDEX_WAIT_MILLIS = 3000;
@@ -44,7 +42,6 @@ export function requireReached<P extends Paged>(page: P, point: ReadIndex): P {
 export class Cluster {
   /** The erasure mark of the latest page of a history or a state. */
   erasureMark: number | undefined;
-  readonly #oldUntil = new Map<string, number>();
   readonly #preferred = new Map<Door, string>();
   readonly #closed = new AbortController();
 
@@ -137,33 +134,17 @@ export class Cluster {
     return { log, instance };
   }
 
-  /** Gets a page of what a host has delivered, which needs no quorum. A host of 0.4.0 has no other pages. */
-  async getLocal<P extends Paged>(origin: string, path: string, signal: AbortSignal): Promise<P> {
-    if (performance.now() >= (this.#oldUntil.get(origin) ?? 0)) {
-      try {
-        return await this.get<P>(origin, `${path}&linearizable=false`, signal);
-      } catch (error) {
-        if (!(error instanceof InvalidRequestError && error.message.includes("'linearizable'"))) throw error;
-      }
-      this.#oldUntil.set(origin, performance.now() + OLD_HOST_MILLIS);
-    }
-    return this.get<P>(origin, path, signal);
+  /** Gets a page of what a host has delivered, which needs no quorum. */
+  getLocal<P extends Paged>(origin: string, path: string, signal: AbortSignal): Promise<P> {
+    return this.get<P>(origin, `${path}&linearizable=false`, signal);
   }
 
-  /** Gets a page from a host that has all that was acknowledged so far. A host of 0.4.0 needs two requests for it. */
+  /** Gets a page from a host that has all that was acknowledged so far. */
   async getConfirmed<P extends Paged>(origin: string, path: string, signal: AbortSignal): Promise<P> {
-    if (performance.now() >= (this.#oldUntil.get(origin) ?? 0)) {
-      try {
-        const page = await this.get<P>(origin, `${path}&linearizable=true`, signal);
-        if (page.logId === NO_LOG) throw new Failure('busy', 'the log has not begun yet');
-        if (page.readIndex !== undefined) return page;
-      } catch (error) {
-        if (!(error instanceof InvalidRequestError && error.message.includes("'linearizable'"))) throw error;
-      }
-      this.#oldUntil.set(origin, performance.now() + OLD_HOST_MILLIS);
-    }
-    const point = await this.readIndex(origin, signal);
-    return { ...requireReached(await this.get<P>(origin, path, signal), point), readIndex: point.instance };
+    const page = await this.get<P>(origin, `${path}&linearizable=true`, signal);
+    if (page.logId === NO_LOG) throw new Failure('busy', 'the log has not begun yet');
+    if (page.readIndex === undefined) throw new Failure('lost', 'no quorum has confirmed the page');
+    return page;
   }
 
   close(): void {

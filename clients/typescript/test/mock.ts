@@ -129,8 +129,8 @@ export class MockHost {
   paused: string | undefined;
   /** Makes the pages that are not linearizable end at this instance, as behind a balancer with a slow learner. */
   behindAt: number | undefined;
-  /** What the host does with the parameter of that name. */
-  linearizable: 'confirms' | 'ignores' | 'refuses' = 'confirms';
+  /** Makes the host answer a linearizable request with a page that no quorum has confirmed. */
+  ignoresLinearizable = false;
   /** The reads that have arrived, such as `values 3:0 linearizable`. */
   readonly reads: string[] = [];
   /** A host of a version before 0.4.0 does not name the log in an outcome. */
@@ -237,16 +237,12 @@ export class MockHost {
       return this.cutOffAt === undefined ? this.log.owners.answer(pathname.split('/')[3] ?? '', call) : undefined;
     }
     if (pathname === '/api/values' && this.readRefusals.length > 0) return this.readRefusals.shift();
-    // Pages are linearizable unless they ask for less, except at a host that does not know the parameter.
+    // Pages are linearizable unless they ask for less.
     const isPage = request.method === 'GET' && ['/api/values', '/api/streams'].includes(pathname);
-    const usual = isPage && this.linearizable === 'confirms' ? 'true' : 'false';
-    const isAsked = (searchParams.get('linearizable') ?? usual) === 'true';
+    const isAsked = isPage && searchParams.get('linearizable') !== 'false';
     const words = [pathname.replace('/api/', ''), searchParams.get('from'), isAsked && 'linearizable'];
     if (request.method === 'GET') this.reads.push(words.filter(Boolean).join(' '));
-    if (searchParams.has('linearizable') && this.linearizable === 'refuses') {
-      return { problem: 'bad-request', detail: "there is no parameter 'linearizable'" };
-    }
-    if (isAsked && this.linearizable === 'confirms') {
+    if (isAsked && !this.ignoresLinearizable) {
       if (this.cutOffAt !== undefined) return undefined;
       const { last } = this.log;
       const page = pathname === '/api/streams' ? this.#streams(searchParams, last) : this.#page(searchParams, last);

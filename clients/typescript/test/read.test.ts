@@ -29,19 +29,6 @@ test('a read and a list take one request each', async (t) => {
   assert.deepEqual(a.reads.slice(1), ['values earliest linearizable', 'streams linearizable']);
 });
 
-for (const way of ['ignores', 'refuses'] as const) {
-  test(`a read is linearizable when a balancer turns to a learner that ${way} the parameter`, async (t) => {
-    const { mock, a, b, open } = await mockCluster(t);
-    const log = await open();
-    await log.stream('s').read();
-    a.behindAt = mock.last;
-    a.linearizable = b.linearizable = way;
-    mock.add(1, 's');
-    assert.deepEqual([(await log.listStreams()).streams.length, (await log.stream('s').read()).values], [1, [1]]);
-    assert.deepEqual(b.reads, ['streams linearizable', 'position', 'streams', 'position', 'values earliest']);
-  });
-}
-
 test('a read takes nothing from a learner that is cut off or paused', async (t) => {
   const { mock, a, open } = await mockCluster(t);
   const [first, second] = [await open(), await open({ timeout: 300 })];

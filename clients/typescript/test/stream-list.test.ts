@@ -24,7 +24,7 @@ test('a prefix or a time in the place of the options is refused with the names o
   await assert.rejects(log.stream('a').read(new Date() as never), /expected an object with any of from/);
 });
 
-for (const fault of [{ hangs: true }, { cutOffAt: 1 }, { behindAt: 1, linearizable: 'refuses' }]) {
+for (const fault of [{ hangs: true }, { cutOffAt: 1 }, { behindAt: 1, ignoresLinearizable: true }]) {
   test(`a list comes from another host if the first has ${JSON.stringify(fault)}`, async (t) => {
     const { mock, a, open } = await mockCluster(t);
     const log = await open();

@@ -60,8 +60,6 @@ class Cluster:
     def __init__(self, address: Address, timeout: float, supplier: Supplier | None) -> None:
         self.timeout = timeout
         self.is_closed = False
-        self.old_until: dict[str, float] = {}
-        """Until when a host that could not confirm a page is not asked to."""
         self.erasure_mark: int | None = None
         """The mark of the latest page."""
         self.clock = Clock()

@@ -4,7 +4,6 @@ import math
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, datetime
-from time import monotonic
 from typing import Any, Literal, TypeAlias
 
 from ._clock import tick
@@ -17,8 +16,6 @@ Start: TypeAlias = Position | datetime | Literal["earliest", "latest"] | None
 
 _PAGE_VALUES = 2_000
 _POSITION_QUERY = {"wait": 3_000}
-_OLD_HOST_SECONDS = 10.0
-"""After this time a host that could not confirm a page may have been upgraded."""
 
 
 def check_start(start: Start) -> None:
@@ -87,33 +84,15 @@ class Reader:
         return Position(log, read_index + 1, 0)
 
     async def _get_local(self, host: str, query: dict[str, Any]) -> Any:
-        """Returns a page of what a host has delivered, which needs no quorum. A host of 0.4.0 has no other pages."""
-        if monotonic() >= self._cluster.old_until.get(host, 0):
-            try:
-                return await self._cluster.get(host, "/api/values", query | {"linearizable": "false"})
-            except InvalidRequestError as error:
-                if "'linearizable'" not in str(error):
-                    raise
-            self._cluster.old_until[host] = monotonic() + _OLD_HOST_SECONDS
-        return await self._cluster.get(host, "/api/values", query)
+        """Returns a page of what a host has delivered, which needs no quorum."""
+        return await self._cluster.get(host, "/api/values", query | {"linearizable": "false"})
 
     async def _get_confirmed(self, host: str, path: str, query: dict[str, Any]) -> tuple[Any, Position]:
-        """Returns a page, and the `end` that its host had reached. A host of 0.4.0 needs two requests for that."""
-        if monotonic() >= self._cluster.old_until.get(host, 0):
-            try:
-                page = await self._cluster.get(host, path, query | {"linearizable": "true"})
-                if "readIndex" in page:
-                    return page, self._end_after(page["logId"], page["readIndex"])
-            except InvalidRequestError as error:
-                if "'linearizable'" not in str(error):
-                    raise
-            self._cluster.old_until[host] = monotonic() + _OLD_HOST_SECONDS
-        end = await self.end_at(host)
-        page = await self._cluster.get(host, path, query)
-        # The host may have restarted between the requests, or a proxy may have passed them to different learners.
-        if not _has_reached(page, end):
-            raise HostError("it is behind")
-        return page, end
+        """Returns a page, and the `end` that its host had reached."""
+        page = await self._cluster.get(host, path, query | {"linearizable": "true"})
+        if "readIndex" not in page:
+            raise HostError("no quorum has confirmed the page")
+        return page, self._end_after(page["logId"], page["readIndex"])
 
     async def beginning(self) -> Position:
         """Returns the earliest position that is retained."""

@@ -56,10 +56,7 @@ public final class HttpLearner extends CalledLearner {
 
     /** Asks for a page of what this learner has, which needs no quorum. */
     private ServiceCalls.Answer localPage(String query) throws IOException {
-        ServiceCalls.Answer answer = endpoint.call("/api/values?" + query + "&linearizable=false", null, ANSWER_MAX);
-        // A learner of 0.4.0 refuses the parameter, and has no other pages.
-        return answer.status() == HttpURLConnection.HTTP_BAD_REQUEST
-                ? endpoint.call("/api/values?" + query, null, ANSWER_MAX) : answer;
+        return endpoint.call("/api/values?" + query + "&linearizable=false", null, ANSWER_MAX);
     }
 
     @Override
