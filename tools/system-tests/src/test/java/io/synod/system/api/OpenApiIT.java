@@ -113,7 +113,6 @@ class OpenApiIT {
             log.append(Append.of(text).to("seat-7", "show")).join();
             log.append(Append.of(text).to("seat-7").header("type", "Cancelled").and(new byte[] {-1}).to("seat-7"))
                     .join();
-            call(200, "GET /api/consumers?linearizable=false", "");
             reads();
             subscription();
             checkpoints();
@@ -202,6 +201,7 @@ class OpenApiIT {
     }
 
     private void reads() {
+        call(200, "GET /api/consumers?linearizable=false", "");
         JsonNode position = call(200, "GET /api/position?wait=5000", "");
         JsonNode values = call(200, "GET /api/values?stream=seat-*&order=newest&limit=10&linearizable=true", "")
                 .path("values");
