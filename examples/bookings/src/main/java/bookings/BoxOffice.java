@@ -88,7 +88,7 @@ final class BoxOffice {
                     : Append.of(new Booked(show, seats.first(), guest, cents)).to(streams[0], ofGuest));
         }
         // An aggregate has one stream, so a decision on several reads them.
-        return log.streamNamed(streams).update(key, history -> {
+        return log.stream(streams).update(key, history -> {
             Append<Event> append = Append.empty();
             for (int seat : seats) {
                 if (seatIn(history, Streams.seat(show, seat)).bookingOf(guest).isEmpty()) {
@@ -115,7 +115,7 @@ final class BoxOffice {
 
     /** Returns all that a guest has booked and cancelled, the oldest first. */
     List<Event> eventsOf(String guest) {
-        History<Event> history = log.streamNamed(Streams.guest(guest)).read();
+        History<Event> history = log.stream(Streams.guest(guest)).read();
         if (!history.isComplete()) {
             throw new IllegalStateException("the log has dropped events; its retention must be unlimited");
         }

@@ -75,7 +75,7 @@ class BookingsTests {
         cluster.kill(cluster.leader());
         guests.forEach(CompletableFuture::join);
 
-        assertThat(log.stream(Streams.ALL_SEATS).read().values()).map(event -> ((Booked) event).seat())
+        assertThat(log.streamsWithPrefix("seat/").read().values()).map(event -> ((Booked) event).seat())
                 .containsExactlyElementsOf(IntStream.rangeClosed(1, SEATS).boxed().toList());
     }
 

@@ -97,7 +97,7 @@ public final class ConsumerClaim<T> implements AutoCloseable {
      * @param from null for the earliest value that is retained
      */
     public LogReader<T> follow(@Nullable Position from) {
-        LogStream<T> selected = log.stream(streams.toArray(String[]::new));
+        LogStream<T> selected = log.matching(streams);
         LogReader<T> reader = from == null ? selected.followAll() : selected.follow(from);
         reader.fenceBy(this);
         readers.removeIf(LogReader::isClosed);

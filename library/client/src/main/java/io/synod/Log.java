@@ -376,32 +376,63 @@ public final class Log<T> {
         return known.text;
     }
 
-    /**
-     * Returns a view of the log that contains only the values of the given streams.
-     *
-     * @param names up to 16 names of streams. A name that ends in an asterisk is a prefix, and selects all streams
-     *     whose names begin with that prefix. Without any name, the view has the whole log. For a
-     *     name that is made of input, use {@link #streamNamed}
-     * @throws IllegalArgumentException if a name exceeds a limit, which the message names
-     */
-    public LogStream<T> stream(String... names) {
-        return new LogStream<>(this, checkedNames(names), learners, codec);
+    /** Returns a view of the whole log, which also has the values without a stream. */
+    public LogStream<T> stream() {
+        return matching(List.of());
     }
 
     /**
-     * Returns a view of the streams with exactly these names. Unlike {@link #stream}, it never takes a name as a
-     * prefix, so an id from outside cannot select the streams of others.
+     * Returns a view of the streams with exactly these names. A name is never taken as a prefix, so an id from outside
+     * cannot select the streams of others.
      *
      * @param names 1 to 16 names of streams
      * @throws IllegalArgumentException if there is no name, or if no stream can have one of the names. No stream's name
      *     ends in an asterisk
      */
-    public LogStream<T> streamNamed(String... names) {
+    public LogStream<T> stream(String... names) {
         if (names.length == 0) {
-            throw new IllegalArgumentException("streamNamed needs a name; stream() has the whole log");
+            throw new IllegalArgumentException("the array of names is empty; for the whole log, call stream() without"
+                    + " arguments, and compile the call against this version of the library");
         }
-        List.of(names).forEach(StreamLimits::stream);
+        for (String name : names) {
+            if (name.endsWith("*")) {
+                throw new IllegalArgumentException("stream takes exact names, and no stream's name ends in *; to"
+                        + " select streams by a prefix, call streamsWithPrefix without the asterisk");
+            }
+        }
+        return matching(checkedNames(names));
+    }
+
+    /**
+     * Returns a view of all streams whose names begin with one of the prefixes. {@link LogStream#and} adds exact names.
+     *
+     * @param prefixes 1 to 16 prefixes, without an asterisk at the end. The empty prefix selects every stream
+     * @throws IllegalArgumentException if there is no prefix, or if one ends in an asterisk or exceeds a limit
+     */
+    public LogStream<T> streamsWithPrefix(String... prefixes) {
+        if (prefixes.length == 0) {
+            throw new IllegalArgumentException("streamsWithPrefix needs a prefix; stream() has the whole log");
+        }
+        if (Stream.of(prefixes).anyMatch(prefix -> prefix.endsWith("*"))) {
+            throw new IllegalArgumentException("a prefix ends in *; streamsWithPrefix takes it without the asterisk");
+        }
+        return matching(checkedNames(Stream.of(prefixes).map(prefix -> prefix + "*").toArray(String[]::new)));
+    }
+
+    /**
+     * The former name of {@link #stream(String...)}.
+     *
+     * @deprecated call {@link #stream(String...)}
+     */
+    @Deprecated(since = "0.8.0")
+    @SuppressWarnings("InlineMeSuggester") // The annotation would be a dependency of applications.
+    public LogStream<T> streamNamed(String... names) {
         return stream(names);
+    }
+
+    /** @param patterns checked names, and prefixes with their asterisk; none for the whole log */
+    LogStream<T> matching(List<String> patterns) {
+        return new LogStream<>(this, patterns, learners, codec);
     }
 
     /**

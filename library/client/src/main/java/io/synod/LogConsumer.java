@@ -64,8 +64,8 @@ public final class LogConsumer<T> implements AutoCloseable {
     }
 
     /**
-     * Returns a consumer of the same name that reads only the given streams. The names follow the rules of
-     * {@link Log#stream}.
+     * Returns a consumer of the same name that reads only the given streams. A name that ends in an asterisk is a
+     * prefix.
      */
     public LogConsumer<T> streams(String... names) {
         return new LogConsumer<>(log, client, claims, Log.checkedNames(names), leaseMillis, hungNanos);

@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of the log that contains only the values of selected streams. {@link Log#stream} creates the view. Creating a
- * view writes nothing to the log. Thread-safe.
+ * A view of the log that contains only the values of selected streams. {@link Log#stream(String...)} and
+ * {@link Log#streamsWithPrefix} create the view. Creating a view writes nothing to the log. Thread-safe.
  */
 public final class LogStream<T> {
 
@@ -31,6 +32,22 @@ public final class LogStream<T> {
         this.names = names;
         this.pages = new LogPages(learners, names);
         this.codec = codec;
+    }
+
+    /**
+     * Returns a view of the streams of both views, such as {@code log.stream("prices").and(log.streamsWithPrefix(
+     * "order-"))}. A value that is in both views is read once.
+     *
+     * @throws IllegalArgumentException if the views come from different {@link Log} objects, or have more than 16 names
+     *     and prefixes together
+     */
+    public LogStream<T> and(LogStream<T> other) {
+        if (other.log != log) {
+            throw new IllegalArgumentException("the views come from different Log objects, whose connections or"
+                    + " codecs may differ; make both views from one Log");
+        }
+        return names.isEmpty() || other.names.isEmpty() ? log.stream() : log.matching(Log.checkedNames(
+                Stream.concat(names.stream(), other.names.stream()).distinct().toArray(String[]::new)));
     }
 
     /**
@@ -90,7 +107,7 @@ public final class LogStream<T> {
      * effects. The function runs on the calling thread.
      *
      * <pre>{@code
-     * log.streamNamed(seat).update(history -> history.values().isEmpty() ? Append.of("booked") : Append.empty());
+     * log.stream(seat).update(history -> history.values().isEmpty() ? Append.of("booked") : Append.empty());
      * }</pre>
      *
      * <p>A decision counts only on a history with every value that was acknowledged to any client before this call,

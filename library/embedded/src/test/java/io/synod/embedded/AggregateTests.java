@@ -170,7 +170,7 @@ class AggregateTests {
         log.append(Append.of("old").to("decoded")).join();
         List<String> firsts = new ArrayList<>();
 
-        var _ = log.streamNamed("decoded").update(history -> {
+        var _ = log.stream("decoded").update(history -> {
             firsts.add(history.values().getFirst());
             if (firsts.size() == 1) {
                 log.append(Append.of("rival").to("decoded")).join();

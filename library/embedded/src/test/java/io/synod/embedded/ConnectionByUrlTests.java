@@ -370,7 +370,8 @@ class ConnectionByUrlTests {
             assertThat(log.stream("shop-2").update(_ -> Append.of("x").to("shop-2"))).isPresent();
             new Locks(synod, "shop-locks").acquire("job").close();
             List<ThrowingCallable> foreign = List.of(() -> log.stream("bank-1").read(),
-                    () -> log.stream("shop-2", "b*").readLast(1), () -> log.readAll().poll(SOON),
+                    () -> log.stream("shop-2").and(log.streamsWithPrefix("b")).readLast(1),
+                    () -> log.readAll().poll(SOON),
                     () -> log.stream("bank-1").followAll().poll(SOON), () -> log.consumer("bank").position(),
                     () -> log.erase("bank-1"), () -> new Locks(synod, "bank").acquire("job"),
                     () -> synod.replicate("bank", Blob.class, new InMemory()).read().length());

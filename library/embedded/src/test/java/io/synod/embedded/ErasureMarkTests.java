@@ -49,7 +49,7 @@ class ErasureMarkTests {
         await().until(() -> level < 7 || get("/api/values?stream=first").contains("erasureMark"));
         application = Synod.connect("synod://127.0.0.1:" + members.httpPort(0));
         Log<String> log = application.log(Codec.TEXT);
-        var _ = log.streamNamed("first").update(_ -> Append.of("asks for a mark"));
+        var _ = log.stream("first").update(_ -> Append.of("asks for a mark"));
         await().until(() -> level < 7 || get("/api/values?stream=first").matches(".*\"erasureMark\":[1-9].*"));
         return log;
     }
@@ -176,7 +176,7 @@ class ErasureMarkTests {
         Aggregate<String, String> texts = log.aggregate("", this::fold);
 
         for (int turn = 0; turn < 2; turn++) {
-            assertThat(log.streamNamed("s").update(_ -> largest)).isPresent();
+            assertThat(log.stream("s").update(_ -> largest)).isPresent();
             assertThat(texts.update("t", _ -> largest)).isPresent();
         }
     }

@@ -31,7 +31,7 @@ class LastingReadsTests {
     private static void readSideBySide(Log<String> log, int values) {
         try (ExecutorService threads = Executors.newFixedThreadPool(64)) {
             IntStream.range(0, 640)
-                    .mapToObj(_ -> CompletableFuture.supplyAsync(() -> log.streamNamed("a").read().values(), threads))
+                    .mapToObj(_ -> CompletableFuture.supplyAsync(() -> log.stream("a").read().values(), threads))
                     .toList().forEach(read -> assertThat(read.join()).hasSize(values));
         }
     }
@@ -55,12 +55,12 @@ class LastingReadsTests {
 
                 List<String> pages = Stream.of("x", "y", "z").map(letter -> letter.repeat(700_000)).toList();
                 pages.forEach(value -> writer.append(Append.of(value).to("large")).join());
-                assertThat(log.streamNamed("large").read().values()).isEqualTo(pages);
+                assertThat(log.stream("large").read().values()).isEqualTo(pages);
 
                 writer.append(Append.of("two").to("a")).join();
                 balancer.dropAnswers();
                 long answered = balancer.answeredBytes();
-                var waiting = CompletableFuture.supplyAsync(() -> log.streamNamed("a").read().values());
+                var waiting = CompletableFuture.supplyAsync(() -> log.stream("a").read().values());
                 await().until(() -> balancer.answeredBytes() > answered);
                 balancer.breakAll();
                 assertThat(waiting.join()).containsExactly("one", "two");

@@ -49,7 +49,7 @@ class OldKeysTests {
                         RefusedException.class,
                         why -> assertThat(why.reason()).isEqualTo(RefusedException.Reason.KEY_OF_ANOTHER_VALUE));
             }
-            assertThat(own.streamNamed("wallet").read().values()).containsExactly("-700");
+            assertThat(own.stream("wallet").read().values()).containsExactly("-700");
         }
     }
 

@@ -62,7 +62,7 @@ class RepeatedCommandTests {
         return switch (form) {
             case IN_PLACE -> log.aggregateFrom(() -> 0, (count, _) -> count).update(stream, stream, _ -> decide.get());
             case COPYING -> counts().update(stream, stream, _ -> decide.get());
-            case STREAM -> log.streamNamed(stream).update(stream, _ -> decide.get());
+            case STREAM -> log.stream(stream).update(stream, _ -> decide.get());
         };
     }
 

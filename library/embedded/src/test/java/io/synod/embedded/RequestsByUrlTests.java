@@ -124,7 +124,7 @@ class RequestsByUrlTests {
     void aCommandIsOneRequestAndAnUpdateReadsWithoutAQuorum() {
         tap.release();
         Aggregate<Long, String> counts = log.aggregateFrom(() -> 0L, (count, _) -> count + 1);
-        Runnable update = () -> log.streamNamed("updated").update(_ -> Append.of("v"));
+        Runnable update = () -> log.stream("updated").update(_ -> Append.of("v"));
         // The first update asks for an erasure mark, and a later one finds it.
         await().until(() -> requestsOf(() -> {}, update).equals(List.of("GET /peer/local-values", ENTRIES)));
 

@@ -61,8 +61,8 @@ class StoredStreamsTests {
                     assertThat(log.stream(stream).readLast(100)).extracting(StreamEntry::value)
                             .isEqualTo(values.reversed());
                 });
-                assertThat(log.stream("all-0*").read().values()).hasSize(200);
-                assertThat(log.stream("s-1*").read().values()).hasSize(written.entrySet().stream()
+                assertThat(log.streamsWithPrefix("all-0").read().values()).hasSize(200);
+                assertThat(log.streamsWithPrefix("s-1").read().values()).hasSize(written.entrySet().stream()
                         .filter(one -> one.getKey().startsWith("s-1")).mapToInt(one -> one.getValue().size()).sum());
             }
             if (round == 1) {
@@ -87,7 +87,7 @@ class StoredStreamsTests {
 
             StreamPage first = log.listStreams("a-*", null, 1);
             StreamPage second = log.listStreams("a-", first.next(), 1);
-            List<StreamEntry<String>> entries = log.stream("a-*").read().entries();
+            List<StreamEntry<String>> entries = log.streamsWithPrefix("a-").read().entries();
             assertThat(first.streams())
                     .containsExactly(new StreamSummary("a-1", entries.get(1).position(), entries.get(1).time()));
             assertThat(second.streams())

@@ -25,7 +25,7 @@ class StrayUpdateTests {
             Log<String> log = synod.log(Codec.TEXT);
             Consumer<Append<String>> update =
                     isAggregate ? append -> log.aggregate("", String::concat).update("seat", _ -> append)
-                            : append -> log.streamNamed("seat", "row").update(_ -> append);
+                            : append -> log.stream("seat", "row").update(_ -> append);
             update.accept(Append.empty());
             update.accept(Append.of("a").to("guest").and("b"));
             update.accept(Append.of("c").to("guest", "seat"));
@@ -35,7 +35,7 @@ class StrayUpdateTests {
             update.accept(Append.of("e").to("guest"));
 
             assertThat(warnings).singleElement().asString().contains("seat", "Append.to");
-            assertThat(log.streamNamed("guest").read().values()).containsExactly("a", "c", "d", "e");
+            assertThat(log.stream("guest").read().values()).containsExactly("a", "c", "d", "e");
         } finally {
             logger.setFilter(null);
         }

@@ -56,8 +56,8 @@ class TrueAnswersTests {
             Log<String> log = synod.log(Codec.TEXT);
             Position first = log.append(Append.of("booked").to("user", "seat")).join();
             var _ = log.erase("user");
-            History<String> seat = log.streamNamed("seat").read();
-            History<String> free = log.streamNamed("free").read();
+            History<String> seat = log.stream("seat").read();
+            History<String> free = log.stream("free").read();
 
             assertThat(copyOf(seat).hasErased()).isTrue();
             assertThat(new History<>(seat.streams(), seat.entries(), first, true).hasErased()).isTrue();

@@ -40,7 +40,7 @@ class UpdateTests {
 
     /** The method of {@code docs/build/streams.md}. */
     private static boolean book(Log<String> log, String seat) {
-        return log.streamNamed(seat).update(history -> history.values().contains("booked") || history.hasErased()
+        return log.stream(seat).update(history -> history.values().contains("booked") || history.hasErased()
                 ? Append.empty() : Append.of("booked")).isPresent();
     }
 
@@ -55,7 +55,7 @@ class UpdateTests {
     private static void fillUntilDropped(Log<String> log, String stream) {
         await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(1)).until(() -> {
             log.append(Append.of("x".repeat(1_000_000)).to("clicks")).join();
-            return log.streamNamed(stream).read().values().isEmpty();
+            return log.stream(stream).read().values().isEmpty();
         });
     }
 
@@ -64,7 +64,7 @@ class UpdateTests {
         try (Synod synod = open()) {
             Log<String> log = synod.log(Codec.TEXT);
             List<Integer> seen = new ArrayList<>();
-            var _ = log.streamNamed("count").update(history -> {
+            var _ = log.stream("count").update(history -> {
                 seen.add(history.values().size());
                 if (seen.size() == 1) {
                     log.append(Append.of("rival").to("count")).join();
@@ -72,20 +72,19 @@ class UpdateTests {
                 return Append.of("mine").and("aside").to("other");
             });
             assertThat(seen).containsExactly(0, 1);
-            assertThat(log.streamNamed("count").read().values()).containsExactly("rival", "mine");
+            assertThat(log.stream("count").read().values()).containsExactly("rival", "mine");
 
-            History<String> stale = log.streamNamed("seat-7").read();
+            History<String> stale = log.stream("seat-7").read();
             log.append(Append.of("booked").to("user-17", "seat-7")).join();
-            assertThatThrownBy(() -> log.streamNamed("count").update(_ -> Append.of("no").ifUnchanged(stale)))
+            assertThatThrownBy(() -> log.stream("count").update(_ -> Append.of("no").ifUnchanged(stale)))
                     .isInstanceOf(ConflictException.class);
             var _ = log.erase("user-17");
             assertThat(List.of(book(log, "seat-7"), book(log, "seat-8"), book(log, "seat-8")))
                     .containsExactly(false, true, false);
             assertThat(log.stream().read().hasErased()).isTrue();
 
-            assertThatIllegalArgumentException().isThrownBy(() -> log.streamNamed("seat-*"));
-            assertThatIllegalArgumentException().isThrownBy(log::streamNamed);
-            assertThatIllegalArgumentException().isThrownBy(() -> log.stream("seat-*").update(_ -> Append.empty()));
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> log.streamsWithPrefix("seat-").update(_ -> Append.empty()));
             assertThatIllegalArgumentException().isThrownBy(() -> log.stream().update(_ -> Append.empty()));
         }
     }
@@ -96,7 +95,7 @@ class UpdateTests {
             AtomicInteger decisions = new AtomicInteger();
             try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
                 for (int i = 0; i < 100; i++) {
-                    threads.execute(() -> synod.log(Codec.BYTES).streamNamed("count").update(history -> {
+                    threads.execute(() -> synod.log(Codec.BYTES).stream("count").update(history -> {
                         decisions.incrementAndGet();
                         byte last = history.values().isEmpty() ? 0 : history.values().getLast()[0];
                         byte first = history.values().isEmpty() ? 1 : history.values().getFirst()[0]++;
@@ -104,7 +103,7 @@ class UpdateTests {
                     }));
                 }
             }
-            assertThat(synod.log(Codec.BYTES).streamNamed("count").read().values().getLast()).containsExactly(100);
+            assertThat(synod.log(Codec.BYTES).stream("count").read().values().getLast()).containsExactly(100);
             // A turn that a slow machine keeps for a second lets the next update in.
             assertThat(decisions).hasValueBetween(100, 120);
         }
@@ -115,7 +114,7 @@ class UpdateTests {
         try (Synod synod = open()) {
             Log<String> log = synod.log(Codec.TEXT);
             log.append(Append.of("deposit").to("account")).join();
-            assertThatThrownBy(() -> log.streamNamed("account").update(history -> {
+            assertThatThrownBy(() -> log.stream("account").update(history -> {
                 log.append(Append.of("later").to("account")).join();
                 throw new IllegalStateException(history.values().toString());
             })).hasMessage("[deposit]");
@@ -127,14 +126,14 @@ class UpdateTests {
         try (Synod synod = open()) {
             Log<String> log = synod.log(Codec.TEXT);
             log.append(Append.of("secret").to("user")).join();
-            var _ = log.streamNamed("user").update(history -> {
+            var _ = log.stream("user").update(history -> {
                 if (history.values().equals(List.of("secret"))) {
                     var _ = log.erase("user");
                     log.append(Append.of("rival").to("user")).join();
                 }
                 return Append.of(history.hasErased() + " " + history.values());
             });
-            assertThat(log.streamNamed("user").read().values()).containsExactly("rival", "true [rival]");
+            assertThat(log.stream("user").read().values()).containsExactly("rival", "true [rival]");
         }
     }
 
@@ -145,7 +144,7 @@ class UpdateTests {
             Position from = log.append(Append.of("secret").to("user")).join();
             var _ = log.erase("user");
             AtomicInteger decisions = new AtomicInteger();
-            var _ = log.streamNamed("seat").update(from, _ -> {
+            var _ = log.stream("seat").update(from, _ -> {
                 decisions.incrementAndGet();
                 return Append.empty();
             });
@@ -169,7 +168,7 @@ class UpdateTests {
             Log<String> log = synod.log(Codec.TEXT);
             assertThatThrownBy(() -> book(log, "seat-7")).isInstanceOf(LogGoneException.class);
             assertThat(book(log, "seat-9")).isTrue();
-            assertThat(log.streamNamed("seat-7").updateRetained(
+            assertThat(log.stream("seat-7").updateRetained(
                     history -> history.isComplete() ? Append.empty() : Append.of("checked"))).isPresent();
         }
     }
@@ -202,8 +201,8 @@ class UpdateTests {
         Files.writeString(find(StoreDirectory.ORIGINS), "nonsense of more than sixteen bytes");
         try (Synod synod = open()) {
             Log<String> log = synod.log(Codec.TEXT);
-            await().until(() -> log.streamNamed("seat-8").read().isComplete());
-            assertThat(log.streamNamed("seat-7").read().isComplete()).isFalse();
+            await().until(() -> log.stream("seat-8").read().isComplete());
+            assertThat(log.stream("seat-7").read().isComplete()).isFalse();
         }
     }
 

@@ -8,6 +8,7 @@ import io.synod.StreamEntry;
 import io.synod.spring.container.BookmarkCursor;
 import io.synod.spring.container.Endpoint;
 import io.synod.spring.container.ListenerContainer;
+import io.synod.spring.container.StreamPatterns;
 import io.synod.spring.observation.HandlerObservations;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,11 +109,11 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
     /**
      * Restricts the adapter to the values of some streams. Call this method while the adapter is stopped.
      *
-     * @param names names and prefixes, as {@link Log#stream} takes them
+     * @param names names of streams, and prefixes that end in an asterisk
      * @throws IllegalArgumentException if a name exceeds a limit, which the message names
      */
     public void setStreams(String... names) {
-        var unused = log.stream(names);
+        var unused = StreamPatterns.viewOf(log, names);
         streams = List.of(names);
     }
 
@@ -173,7 +174,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
         MetadataStore store = positions;
         HandlerObservations observations = observations();
         ListenerContainer started = new ListenerContainer(new Endpoint(key, "the adapter '" + key + "'",
-                log.stream(names),
+                StreamPatterns.viewOf(log, names),
                 store != null ? null : () -> log.consumer(key).streams(names).lease(lease).hungAfter(hungAfter),
                 claim -> store != null ? cursorIn(store, names.length > 0)
                         : BookmarkCursor.inLog(Objects.requireNonNull(claim), null),

@@ -51,7 +51,7 @@ class ErasureTests {
 
             History<String> after = log.stream("user-17").read();
             assertThat(after.entries()).isEmpty();
-            assertThat(log.stream("user-*").readLast(5)).isEmpty();
+            assertThat(log.streamsWithPrefix("user-").readLast(5)).isEmpty();
             assertThat(log.withErased().stream("all").read().entries()).map(StreamEntry::value)
                     .containsExactly("kept", "other");
             assertThat(log.stream("all").readLast(1)).map(StreamEntry::value).containsExactly("other");

@@ -1,6 +1,7 @@
 package io.synod.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
@@ -64,14 +65,44 @@ class StreamsTests {
         assertThat(booked.headers()).isEqualTo(Map.of("type", "Booked ü"));
         assertThat(booked.time()).isBetween(before, Instant.now());
 
-        assertThat(log.stream("booking-*").read().values()).containsExactly("booked", "other", "paid");
+        assertThat(log.streamsWithPrefix("booking-").read().values()).containsExactly("booked", "other", "paid");
         assertThat(log.stream("show-3", "booking-170").read().values()).containsExactly("booked", "other");
         assertThat(log.stream().read().values()).endsWith("plain", "booked", "other", "paid");
-        assertThat(log.stream("booking-*").readLast(2)).extracting(StreamEntry::value).containsExactly("paid", "other");
+        assertThat(log.streamsWithPrefix("booking-").readLast(2)).extracting(StreamEntry::value)
+                .containsExactly("paid", "other");
         assertThat(log.stream("booking-17").read(history.next()).values()).isEmpty();
         try (LogReader<String> reader = log.read(first)) {
             assertThat(reader.poll(Duration.ofSeconds(30))).isEqualTo(new Entry<>(first, "booked"));
         }
+    }
+
+    @Test
+    @SuppressWarnings("deprecation") // The former name has to refuse the same.
+    void aNameIsNeverTakenAsAPrefix(Synod synod) {
+        Log<String> log = synod.log(Codec.TEXT);
+
+        assertThatIllegalArgumentException().isThrownBy(() -> log.stream("customer-1", "customer-*"))
+                .withMessageContaining("streamsWithPrefix");
+        assertThatIllegalArgumentException().isThrownBy(() -> log.streamNamed("customer-*"));
+        assertThatIllegalArgumentException().isThrownBy(() -> log.stream(new String[0]))
+                .withMessageContaining("whole log");
+        assertThatIllegalArgumentException().isThrownBy(log::streamsWithPrefix);
+        assertThatIllegalArgumentException().isThrownBy(() -> log.streamsWithPrefix("customer-*"))
+                .withMessageContaining("without the asterisk");
+        assertThatIllegalArgumentException().isThrownBy(() -> log.stream("a").and(synod.log(Codec.TEXT).stream("b")));
+    }
+
+    @Test
+    void aViewOfNamesAndPrefixesHasEachOfTheirValuesOnce(Synod synod) {
+        Log<String> log = synod.log(Codec.TEXT);
+        log.append(Append.of("both").to("price", "order-1").and("order").to("order-2").and("longer").to("prices")
+                .and("star").to("a*b")).join();
+        log.append("loose").join();
+
+        assertThat(log.stream("price", "a*b").and(log.streamsWithPrefix("order-")).read().values())
+                .containsExactly("both", "order", "star");
+        assertThat(log.streamsWithPrefix("").read().values()).endsWith("both", "order", "longer", "star");
+        assertThat(log.stream("price").and(log.stream()).read().values()).endsWith("star", "loose");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.synod.spring.container.PositionStore;
 import io.synod.spring.container.Projection;
 import io.synod.spring.container.Projection.Trait;
 import io.synod.spring.container.ResetHook;
+import io.synod.spring.container.StreamPatterns;
 import io.synod.spring.container.Warnings;
 import io.synod.spring.observation.HandlerObservations;
 import java.time.Duration;
@@ -50,7 +51,7 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
     Listener create() {
         Log<byte[]> log = beans.getBean(Synod.class).log(Codec.BYTES);
         String[] streams = streams();
-        LogStream<byte[]> stream = log.stream(streams);
+        LogStream<byte[]> stream = StreamPatterns.viewOf(log, streams);
         Duration lease = duration("lease", SynodListener::lease, "10s");
         Duration hungAfter = duration("hungAfter", SynodListener::hungAfter, "60s");
         Supplier<LogConsumer<byte[]>> consumers =

@@ -218,7 +218,8 @@ class ProjectionLifeTests extends Shops {
 
     private void settle(long seed, boolean mayNeedOperator) throws InterruptedException {
         write();
-        List<String> expected = log.stream("s*").read().values().stream().map(value -> value + revision).toList();
+        List<String> expected =
+                log.streamsWithPrefix("s").read().values().stream().map(value -> value + revision).toList();
         String remedy = "'synod consumers set c earliest'";
         boolean mayReset = mayNeedOperator;
         long begun = System.nanoTime();

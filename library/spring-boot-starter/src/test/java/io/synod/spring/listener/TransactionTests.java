@@ -76,7 +76,7 @@ class TransactionTests extends Applications {
                 log.append("a").join();
                 log.append("b", "key").join();
                 log.append(Append.of("c").to("s")).join();
-                var _ = log.streamNamed("s").update(_ -> Append.of("d"));
+                var _ = log.stream("s").update(_ -> Append.of("d"));
                 var _ = log.aggregate("", String::concat).update("s", _ -> Append.of("e"));
                 var _ = log.aggregate("", String::concat).read("s");
             });
@@ -113,7 +113,7 @@ class TransactionTests extends Applications {
             }
         });
         for (String name : List.of("ann", "ann", "bob")) {
-            log.streamNamed("customer-" + name)
+            log.stream("customer-" + name)
                     .update(history -> history.values().isEmpty() ? Append.of(name) : Append.empty())
                     .ifPresent(written -> reach(listeners, written));
         }

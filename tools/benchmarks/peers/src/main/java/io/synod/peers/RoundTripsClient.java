@@ -57,12 +57,12 @@ public final class RoundTripsClient {
             Log<String> log = synod.log(Codec.TEXT);
             Aggregate<Long, String> counts = log.aggregateFrom(() -> 0L, (count, _) -> count + 1);
             Append<String> event = Append.of("event").to(stream);
-            Append<String> outdated = event.ifUnchanged(log.streamNamed(stream).read());
+            Append<String> outdated = event.ifUnchanged(log.stream(stream).read());
             addColumn(() -> log.append(event).get(),
                     () -> counts.update(stream, UUID.randomUUID().toString(), _ -> event),
-                    () -> log.streamNamed(stream).update(_ -> event),
+                    () -> log.stream(stream).update(_ -> event),
                     () -> log.append(outdated).handle((_, conflict) -> conflict != null).get(),
-                    () -> log.streamNamed(stream).read(), () -> {
+                    () -> log.stream(stream).read(), () -> {
                         try (Synod fresh = Synod.connect(url)) {
                             return fresh.log(Codec.TEXT).append(event).get();
                         }

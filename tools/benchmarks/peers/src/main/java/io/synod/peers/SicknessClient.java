@@ -65,7 +65,7 @@ public final class SicknessClient extends Thread {
         if (members.startsWith("synod:")) {
             try (Synod synod = Synod.connect(members)) {
                 Log<String> log = synod.log(Codec.TEXT);
-                repeat(() -> writes ? log.append(Append.of(VALUE).to("a")).get() : log.streamNamed("a").readLast(1));
+                repeat(() -> writes ? log.append(Append.of(VALUE).to("a")).get() : log.stream("a").readLast(1));
             }
         } else {
             try (Client client = Client.builder().endpoints(members.split(",")).build()) {

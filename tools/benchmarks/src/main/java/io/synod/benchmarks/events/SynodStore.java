@@ -44,7 +44,7 @@ record SynodStore(Log<byte[]> log) implements EventStore {
 
     @Override
     public void replay(String prefix, int count, BiConsumer<String, byte[]> consumer) throws InterruptedException {
-        try (LogReader<byte[]> reader = log.stream(prefix + "*").followAll()) {
+        try (LogReader<byte[]> reader = log.streamsWithPrefix(prefix).followAll()) {
             for (int i = 0; i < count; i++) {
                 StreamEntry<byte[]> entry = reader.pollEntry(EVENT_WAIT_MAX);
                 if (entry == null) {

@@ -92,7 +92,7 @@ class ComposeIT {
             Log<String> log = synod.log(Codec.TEXT);
             assertThatThrownBy(() -> log.append("too early").join()).hasMessageContaining("upgrade");
             compose("run --rm -T upgrade");
-            log.streamNamed("kept").update(_ -> Append.of("after").to("kept"));
+            log.stream("kept").update(_ -> Append.of("after").to("kept"));
             assertThat(log.stream("kept").read().values()).containsExactly("before", "after");
         }
     }

@@ -88,7 +88,7 @@ class SeatsIT {
                 Log<String> log = logs.getFirst();
                 await("all sales are counted", () -> log.stream("tally").read().entries().size() >= SEATS);
                 end();
-                check(log.stream("seat-*").read(), log.stream("tally").read());
+                check(log.streamsWithPrefix("seat-").read(), log.stream("tally").read());
             } finally {
                 end();
                 connections.forEach(io.synod.Synod::close);

@@ -178,7 +178,7 @@ class ProjectionIT {
         await("the table is full after " + after,
                 () -> Integer.parseInt(column("select count(*) from sales").getFirst()) >= written);
         System.out.println(written + " rows, " + (System.nanoTime() - began) / 1_000_000 + " ms after " + after);
-        List<String> events = log.stream("seat/*").read().values().stream().map(text -> {
+        List<String> events = log.streamsWithPrefix("seat/").read().values().stream().map(text -> {
             JsonNode event = JsonMapper.shared().readTree(text);
             int sold = event.path("type").asString().equals("Booked") ? 1 : -1;
             return event.path("show").asString() + " " + event.path("seat") + " " + sold + " "

@@ -81,7 +81,7 @@ class OtherStoresIT {
 
             Map.of(STREAM, dotNet, "show-1", mapper, "show-2", mapper).forEach((stream, json) -> {
                 var log = library.log(JacksonCodec.events(json, Event.class));
-                assertThat(log.streamNamed(stream).read().values()).as(stream)
+                assertThat(log.stream(stream).read().values()).as(stream)
                         .containsExactly(new SeatBooked(7, GUEST), new Closed());
             });
             assertThat(cluster.synod().run("import", "--dry-run", "--name", "again",

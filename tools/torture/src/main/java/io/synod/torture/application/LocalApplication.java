@@ -150,7 +150,14 @@ public final class LocalApplication implements Application, AutoCloseable {
     }
 
     private LogStream<String> viewOf(Selection selection) {
-        return log.stream(selection.streams().toArray(String[]::new));
+        return viewOf(log, selection);
+    }
+
+    static LogStream<String> viewOf(Log<String> log, Selection selection) {
+        return selection.streams().stream()
+                .map(one -> one.endsWith("*") ? log.streamsWithPrefix(one.substring(0, one.length() - 1))
+                        : log.stream(one))
+                .reduce(LogStream::and).orElseGet(log::stream);
     }
 
     @Override

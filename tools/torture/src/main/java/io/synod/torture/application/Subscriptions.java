@@ -59,7 +59,7 @@ final class Subscriptions implements AutoCloseable {
         if (open != null) {
             open.reader.close();
         }
-        return log.stream(selection.streams().toArray(String[]::new)).follow(LocalApplication.positionOf(from));
+        return LocalApplication.viewOf(log, selection).follow(LocalApplication.positionOf(from));
     }
 
     @Override
