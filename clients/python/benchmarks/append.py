@@ -45,7 +45,7 @@ def main() -> None:
     for run, count in runs:
         stream = f"benchmark-{uuid.uuid4()}"
         with synod.connect(options.connection) as log:
-            start = log.stream(stream).read("latest").next
+            start = log.position()
             began, cpu_before = time.perf_counter(), time.process_time()
             run(options.connection, stream, count)
             written, cpu = time.perf_counter(), time.process_time() - cpu_before

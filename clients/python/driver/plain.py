@@ -32,7 +32,7 @@ def append(log: synod.Log[Any], request: Request) -> list[dict[str, object]]:
 
 @cache
 def counter(log: synod.Log[Any]) -> "synod.Aggregate[Any, Any]":
-    return log.aggregate(0, lambda count, _: count + 1)
+    return log.aggregate(0, lambda count, _: count + 1, if_erased=0)
 
 
 def prepare(log: synod.Log[Any], request: Request) -> tuple[Work, Work | None]:
@@ -45,9 +45,9 @@ def prepare(log: synod.Log[Any], request: Request) -> tuple[Work, Work | None]:
         case "append":
             return partial(append, log, request), None
         case "position":
-            return lambda: str(log.stream().read("latest").next), None
+            return lambda: str(log.position()), None
         case "read":
-            return lambda: wire.history_json(log.stream(*request["streams"]).read(wire.start_of(request))), None
+            return lambda: wire.history_json(wire.view_of(log, request).read(wire.start_of(request))), None
         case "list":
             return lambda: wire.page_json(
                 log.list_streams(request["prefix"], after=request["after"], limit=request["limit"])
@@ -64,7 +64,7 @@ def prepare(log: synod.Log[Any], request: Request) -> tuple[Work, Work | None]:
             aggregate = counter(log)
             return lambda: str(aggregate.update(request["stream"], lambda count: synod.Append(str(count)))), None
         case "follow":
-            follower: synod.Follower[Any] = log.stream(*request["streams"]).follow(
+            follower: synod.Follower[Any] = wire.view_of(log, request).follow(
                 wire.start_of(request), on_current=lambda: wire.tell(request, event={"current": str(follower.next)})
             )
 

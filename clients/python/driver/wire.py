@@ -5,6 +5,7 @@ import json
 import logging
 import sys
 import threading
+from functools import reduce
 from pathlib import Path
 from typing import Any, Literal
 
@@ -45,6 +46,12 @@ def options_of(request: Request) -> dict[str, Any]:
     return {"codec": _CODECS[request["codec"]], "timeout": request["timeoutMillis"] / 1000, "tokens": tokens}
 
 
+def view_of(log: Any, request: Request) -> Any:
+    """Returns the streams of a request, in which a name that ends in `*` is a prefix."""
+    views = [log.streams_with_prefix(one[:-1]) if one.endswith("*") else log.stream(one) for one in request["streams"]]
+    return reduce(lambda both, view: both.and_(view), views) if views else log.stream()
+
+
 def start_of(request: Request) -> synod.Position | None:
     return None if request["from"] is None else synod.Position.parse(request["from"])
 
@@ -74,6 +81,8 @@ def conditions_of(append: Request) -> dict[str, synod.Position]:
 
 
 def count(history: synod.History[Any]) -> synod.Append[Any]:
+    # The count is that of the values that an erasure has left. Only retention is an error.
+    _ = history.has_erased
     return synod.Append(str(len(history.values)))
 
 

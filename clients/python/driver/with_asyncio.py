@@ -24,7 +24,7 @@ async def append(log: aio.Log[Any], one: Request) -> dict[str, object]:
 
 @cache
 def counter(log: aio.Log[Any]) -> "aio.Aggregate[Any, Any]":
-    return log.aggregate(0, lambda count, _: count + 1)
+    return log.aggregate(0, lambda count, _: count + 1, if_erased=0)
 
 
 async def make(request: Request) -> object:
@@ -39,9 +39,9 @@ async def make(request: Request) -> object:
         case "append":
             return await asyncio.gather(*(append(log, one) for one in request["appends"]))
         case "position":
-            return str((await log.stream().read("latest")).next)
+            return str(await log.position())
         case "read":
-            return wire.history_json(await log.stream(*request["streams"]).read(wire.start_of(request)))
+            return wire.history_json(await wire.view_of(log, request).read(wire.start_of(request)))
         case "list":
             return wire.page_json(
                 await log.list_streams(request["prefix"], after=request["after"], limit=request["limit"])
@@ -57,7 +57,7 @@ async def make(request: Request) -> object:
         case "command":
             return str(await counter(log).update(request["stream"], lambda count: synod.Append(str(count))))
         case "follow":
-            follower: aio.Follower[Any] = log.stream(*request["streams"]).follow(
+            follower: aio.Follower[Any] = wire.view_of(log, request).follow(
                 wire.start_of(request), on_current=lambda: wire.tell(request, event={"current": str(follower.next)})
             )
             cancellable[request["id"]] = follower

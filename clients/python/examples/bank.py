@@ -16,11 +16,11 @@ def transfer(log: synod.Log[Any], source: str, target: str, amount: int) -> bool
             return None
         return synod.Append(synod.Value({"amount": -amount}, source), synod.Value({"amount": amount}, target))
 
-    return log.stream_named(source).update(decide) is not None
+    return log.stream(source).update(decide) is not None
 
 
 with synod.connect(sys.argv[1]) as log:
     log.append({"amount": 100}, streams="account-a", key="opening-a")  # The key makes a second run deposit nothing.
     print([transfer(log, "account-a", "account-b", 40) for _ in range(3)])
-    history = log.stream("account-*").read()
+    history = log.streams_with_prefix("account-").read()
     print({account: balance(history, account) for account in ("account-a", "account-b")})

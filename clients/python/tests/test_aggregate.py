@@ -1,5 +1,4 @@
 import asyncio
-import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -30,7 +29,7 @@ def push(state: list[Any], event: object) -> list[Any]:
 
 @pytest.fixture
 def lists(log: Log[Any]) -> Lists:
-    aggregate = log.aggregate(EMPTY, push, if_erased=["erased"])
+    aggregate = log.aggregate(EMPTY, push, if_erased=["erased"], copy=list)
     aggregate.update("s", count)
     return aggregate
 
@@ -40,7 +39,7 @@ def together(url: str, *commands: Callable[[list[Any]], Any]) -> list[Any]:
 
     async def run() -> list[Any]:
         async with synod.aio.connect(url) as log:
-            lists = log.aggregate(EMPTY, push)
+            lists = log.aggregate(EMPTY, push, copy=list)
             await lists.update("s", count)
             return await asyncio.gather(*[lists.update("s", one) for one in commands], return_exceptions=True)
 
@@ -114,12 +113,10 @@ def test_the_state_is_what_a_read_would_give_whatever_the_functions_do(lists: Li
     assert lists.read("s") == [0, [1, 2]]
 
 
-def test_a_fold_without_a_result_and_a_state_without_a_copy_are_refused(log: Log[Any]) -> None:
+def test_a_fold_without_a_result_is_refused(log: Log[Any]) -> None:
     forgetful: Any = list.append
     with pytest.raises(synod.InvalidRequestError, match="must return the state"):
-        log.aggregate(EMPTY, forgetful).update("s", count)
-    with pytest.raises(synod.InvalidRequestError, match="`copy`"):
-        log.aggregate(threading.Lock(), forgetful)
+        log.aggregate(EMPTY, forgetful, copy=list).update("s", count)
 
 
 def test_t19_waiting_commands_share_an_append_and_each_gets_its_position(
@@ -132,7 +129,7 @@ def test_t19_waiting_commands_share_an_append_and_each_gets_its_position(
 
 def test_t19_threads_of_two_aggregates_lose_no_event(log: Log[Any], lists: Lists, stored: MockLog) -> None:
     with ThreadPoolExecutor(8) as pool:
-        list(pool.map(lambda one: one.update("s", count), [lists, log.aggregate(EMPTY, push)] * 20))
+        list(pool.map(lambda one: one.update("s", count), [lists, log.aggregate(EMPTY, push, copy=list)] * 20))
     assert stored.values() == list(range(41))
 
 
@@ -142,11 +139,6 @@ def test_t19_a_refused_command_fails_alone(url: str, hosts: list[MockHost], stor
     ends = together(url, count, count, lambda _: Append("x" * 60), count)
     assert isinstance(ends[2], synod.InvalidRequestError)
     assert stored.values() == list(range(4))
-
-
-def test_t19_a_repeat_under_a_key_is_folded_once(url: str, stored: MockLog) -> None:
-    ends = together(url, count, *[lambda _: Append("paid", key="k")] * 2, count)
-    assert (ends[1], stored.values()) == (ends[2], [0, 1, "paid", 3])
 
 
 def test_t19_a_condition_fails_only_its_own_command(url: str, log: Log[Any], stored: MockLog) -> None:
@@ -177,7 +169,7 @@ def test_a_cancellation_withdraws_an_unsent_command(url: str, hosts: list[MockHo
             return Append("withdrawn")
 
         async with synod.aio.connect(url) as log:
-            lists = log.aggregate(EMPTY, push)
+            lists = log.aggregate(EMPTY, push, copy=list)
             await lists.update("s", count)
             tasks: list[asyncio.Task[Any]] = [
                 asyncio.create_task(lists.update("s", one)) for one in (count, cancelled, count)
@@ -219,13 +211,6 @@ def test_the_update_of_a_stream_decodes_only_what_is_new_or_changeable(url: str,
         log.append("old", [], streams="s")
         log.stream("s").update(decide)
     assert (decoded, stored.values()[3]) == (["old", [], [], "new"], ["old", [], "new"])
-
-
-def test_t18_a_used_key_confirms_no_outdated_state(stored: MockLog, lists: Lists) -> None:
-    add(stored, "rival")
-    add(stored, "paid", "k")
-    assert lists.decide("s", lambda state: (state, Append("paid", key="k"))) == [0, "rival"]
-    assert lists.read("s") == [0, "rival", "paid"]
 
 
 def test_t19_a_refusal_that_an_outdated_state_has_caused_does_not_count(lists: Lists, stored: MockLog) -> None:

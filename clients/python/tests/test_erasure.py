@@ -33,7 +33,7 @@ def test_a_reader_of_the_whole_log_gets_an_erased_value_as_an_entry_without_a_va
 def test_an_erased_stream_is_empty_and_can_be_updated(log: synod.Log[int]) -> None:
     log.append(7, streams="s")
     log.erase("s")
-    log.stream("s").update(lambda history: synod.Append(len(history.values)))
+    log.stream("s").update(lambda history: synod.Append(len(history.values)), "earliest")
     assert log.stream("s").read().values == [0]
 
 

@@ -38,7 +38,7 @@ class Caller:
         for record in (self._host.requests, self.folded, self.seen):
             record.clear()
         if self.form == "stream":
-            return self._log.stream(name).update(lambda history: decide(history.values), key=key)
+            return self._log.stream(name).update(lambda history: decide(history.values), "earliest", key=key)
         return self.aggregate.update(name, decide, key=key)
 
     def requests(self, *arguments: Any, **named: Any) -> list[str]:
@@ -154,22 +154,6 @@ def test_t18_no_refusal_rests_on_an_outdated_state(caller: Caller, truth: list[A
     assert caller.update(lambda values: Append(1 if values == truth else "x" * 60))
     with pytest.raises(synod.InvalidRequestError, match="too-large"):
         caller.update(lambda _: Append("x" * 60))
-
-
-def test_t18_a_key_of_the_decision_is_sent_on_a_confirmed_state(
-    caller: Caller, truth: list[Any], stored: MockLog
-) -> None:
-    stored.write({"values": [{"value": "1", "streams": ["t"]}]}, "k")
-    assert caller.update(lambda values: Append(1, streams="t", key="k") if values != truth else None) is None
-
-
-def test_a_key_of_the_decision_is_repeated_whatever_the_mark_is(
-    log: Log[Any], hosts: list[MockHost], stored: MockLog, form: str
-) -> None:
-    caller = Caller(log, hosts[0], form)
-    first = caller.update(lambda _: Append(1, key="k"))
-    stored.mark = 1
-    assert [caller.update(lambda _: Append(1, key="k")) for _ in range(2)] == [first] * 2
 
 
 def test_t20_a_repeat_counts_only_on_a_confirmed_state(
@@ -317,7 +301,7 @@ def test_a_shared_append_is_guarded_if_one_of_its_commands_needs_it(
         late: list[asyncio.Task[Any]] = []
         async with synod.aio.connect(url) as log:
             await log.append("secret", streams=["s", "user"])
-            lists = log.aggregate(EMPTY, push)
+            lists = log.aggregate(EMPTY, push, if_erased=EMPTY, copy=list)
             await asyncio.gather(lists.update("s", count), lists.update("s", last))
             await late[0]
 

@@ -15,11 +15,11 @@ every_failure = pytest.mark.parametrize("fail", [MockHost.kill, MockHost.hang, M
 def test_a_read_has_all_pages_and_continues_at_next(log: synod.Log[int]) -> None:
     log.append(*range(10), streams="a-1")
     log.append(-1, streams="b")
-    history = log.stream("a-*").read()
+    history = log.streams_with_prefix("a-").read()
     log.append(10, streams="a-2")
     assert history.values == list(range(10))
-    assert log.stream("a-*").read(history.next).values == [10]
-    assert log.stream("a-*").read("latest").values == []
+    assert log.streams_with_prefix("a-").read(history.next).values == [10]
+    assert log.streams_with_prefix("a-").read("latest").values == []
 
 
 @every_failure
@@ -77,21 +77,15 @@ def test_a_read_says_what_its_own_streams_have_lost(log: synod.Log[int], stored:
     log.erase("user")
 
     def losses(name: str) -> tuple[bool, bool]:
-        history = log.stream_named(name).read("earliest")
+        history = log.stream(name).read("earliest")
         return history.is_complete, history.has_erased
 
     assert [losses(name) for name in ("old", "seat", "new")] == [(False, False), (True, True), (True, False)]
-    assert log.stream_named("new").update(lambda _: synod.Append(4))
+    assert log.stream("new").update(lambda _: synod.Append(4))
     with pytest.raises(synod.LogGoneError):
-        log.stream_named("old").update(lambda _: synod.Append(4))
+        log.stream("old").update(lambda _: synod.Append(4))
     stored.knows_losses = False
     assert losses("new") == (False, True)
-
-
-@pytest.mark.parametrize("names", [(), ("order-*",), ("order-*\nx",)])
-def test_an_exact_name_is_never_a_prefix(log: synod.Log[int], names: tuple[str, ...]) -> None:
-    with pytest.raises(synod.InvalidRequestError):
-        log.stream_named(*names)
 
 
 def test_a_position_outlives_a_restore_only_if_it_was_kept(log: synod.Log[int], stored: MockLog) -> None:
@@ -238,7 +232,7 @@ def test_update_starts_over_after_a_restore(log: synod.Log[int], stored: MockLog
 
 def test_update_writes_nothing_for_none_and_refuses_what_it_cannot_guard(log: synod.Log[int], stored: MockLog) -> None:
     assert log.stream("a").update(lambda _: None) is None
-    for stream in (log.stream(), log.stream("a*")):
+    for stream in (log.stream(), log.streams_with_prefix("a")):
         with pytest.raises(synod.InvalidRequestError):
             stream.update(lambda _: synod.Append(1))
     assert stored.appends == []

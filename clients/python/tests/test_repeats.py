@@ -17,8 +17,8 @@ Update = Callable[..., Position | None]
 
 def sums_of(log: Any, form: str) -> Any:
     if form == "copying":
-        return log.aggregate(0, lambda total, amount: total + amount)
-    return log.aggregate_from(int, lambda total, event: total + event.value)
+        return log.aggregate(0, lambda total, amount: total + amount, if_erased=0)
+    return log.aggregate_from(int, lambda total, event: total + event.value, if_erased=int)
 
 
 @pytest.fixture(params=["copying", "in place"])
@@ -30,7 +30,9 @@ def sums(log: Log[Any], request: pytest.FixtureRequest) -> Any:
 def update(log: Log[Any], request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Update:
     monkeypatch.setattr("synod._command_key._REFUSALS_MAX", 3)
     if request.param == "stream":
-        return lambda name, decide, key: log.stream(name).update(lambda history: decide(sum(history.values)), key=key)
+        return lambda name, decide, key: log.stream(name).update(
+            lambda history: decide(sum(history.values)), "earliest", key=key
+        )
     aggregate: Sums = sums_of(log, request.param)
     return aggregate.update
 
@@ -112,45 +114,12 @@ def test_a_misused_key_is_refused(update: Update) -> None:
     update("other", REPEATS[0], key="taken")
     for key, append, reason in [
         ("a b", None, "ASCII"),
-        ("k", Append(1, key="own"), "cannot have one too"),
-        ("k", Append(1, streams="other"), "must write a value"),
+        ("k", Append(1, key="own"), "give the key to the call"),
+        ("k", Append(1, streams="other"), "only to other streams"),
         ("taken", Append(1), "key-of-another-value"),
     ]:
         with pytest.raises(synod.InvalidRequestError, match=reason):
             update("s", lambda _, append=append: append, key=key)
-
-
-def test_a_key_in_the_decision_gives_no_seat_that_was_not_written(log: Log[Any], sums: Sums) -> None:
-    def book(guest: str) -> int:
-        def next_seat(sold: int) -> tuple[int, Append[int]]:
-            log.append(0, streams="other")
-            return sold + 1, Append(1, key=guest)
-
-        return sums.decide("s", next_seat)
-
-    assert [book(guest) for guest in ("ann", "ann", "bob", "ann", "bob")] == [1, 1, 2, 1, 2]
-    with pytest.raises(synod.RepeatedCommandError) as repeat:
-        sums.decide("s", lambda sold: (sold, Append(1, key="ann") if sold else None))
-    assert repeat.value.position == log.stream("s").read().entries[0].position
-    log.erase("s")
-    assert book("cy") == 1
-    with pytest.raises(synod.RepeatedCommandError):
-        book("bob")
-
-
-def test_a_key_in_the_decision_keeps_a_result_that_no_erasure_changes(log: Log[Any], sums: Sums) -> None:
-    log.append(1, streams="s")
-    log.erase("s")
-    assert [sums.decide("s", lambda _: ("paid", Append(1, key="k"))) for _ in range(2)] == ["paid", "paid"]
-
-
-def test_a_key_in_the_decision_gets_the_result_of_a_twin_that_came_later(log: Log[Any], sums: Sums) -> None:
-    def overtaken(sold: int) -> tuple[int, Append[int]]:
-        for guest in ("bob", "ann"):
-            log.append(1, streams="s", key=guest)
-        return sold + 1, Append(1, key="ann")
-
-    assert sums.decide("s", overtaken) == 2
 
 
 def test_a_repeat_settles_an_unknown_outcome(update: Update, hosts: list[MockHost], stored: MockLog) -> None:

@@ -6,9 +6,12 @@ import threading
 from collections import Counter, deque
 from collections.abc import Callable
 from contextlib import suppress
+from copy import deepcopy
 from dataclasses import dataclass, field
+from datetime import timedelta
+from enum import Enum
 from types import MappingProxyType, SimpleNamespace
-from typing import Any, Literal, NamedTuple
+from typing import Any, NamedTuple
 
 import pytest
 from hosts import MockHost, MockLog
@@ -50,7 +53,8 @@ class Kind(NamedTuple):
     make: Callable[[], Any]
     evolve: Callable[[Any, int], Any]
     look: Callable[[Any], object] = repr
-    copy: Literal["same", "same, but doubted", "doubted", "refused"] = "same"
+    is_copyable: bool = True
+    """Whether `deepcopy` gives a state that acts like the original."""
 
 
 KINDS = {
@@ -63,21 +67,21 @@ KINDS = {
     "aliases": Kind(lambda: [[]] * 2, lambda old, n: push(old[0], n) and old),
     "getter": Kind(Order, sell, lambda order: order.total),
     "function": Kind(lambda: int, lambda old, n: lambda: old() + n, lambda total: total()),
-    "cycle": Kind(lambda: push(ring := list[Any](), ring), push, copy="same, but doubted"),
-    "sentinel": Kind(lambda: [object()], push, lambda old: old[1:], "same, but doubted"),
-    "idle view": Kind(lambda: Show(is_closure=True), lambda old, _: old, lambda old: old.seats(), "same, but doubted"),
-    "constant": Kind(lambda: [OPEN], lambda _, n: [CLOSED if n % 2 else OPEN], lambda old: old[0] is OPEN, "doubted"),
-    "closure": Kind(lambda: Show(is_closure=True), sell, lambda show: show.seats(), "refused"),
-    "method": Kind(lambda: Show(is_closure=False), sell, lambda show: show.seats(), "refused"),
-    "lossy": Kind(Forgetful, sell, copy="refused"),
-    "proxy": Kind(lambda: MappingProxyType({}), lambda old, n: MappingProxyType({**old, n: n}), copy="refused"),
-    "lock": Kind(lambda: SimpleNamespace(sold=[], lock=threading.Lock()), sell, lambda old: [*old.sold], "refused"),
+    "cycle": Kind(lambda: push(ring := list[Any](), ring), push),
+    "sentinel": Kind(lambda: [object()], push, lambda old: old[1:]),
+    "idle view": Kind(lambda: Show(is_closure=True), lambda old, _: old, lambda old: old.seats()),
+    "constant": Kind(lambda: [OPEN], lambda _, n: [CLOSED if n % 2 else OPEN], lambda old: old[0] is OPEN, False),
+    "closure": Kind(lambda: Show(is_closure=True), sell, lambda show: show.seats(), False),
+    "method": Kind(lambda: Show(is_closure=False), sell, lambda show: show.seats(), False),
+    "lossy": Kind(Forgetful, sell, is_copyable=False),
+    "proxy": Kind(lambda: MappingProxyType({}), lambda old, n: MappingProxyType({**old, n: n}), is_copyable=False),
+    "lock": Kind(lambda: SimpleNamespace(sold=[], lock=threading.Lock()), sell, lambda old: [*old.sold], False),
 }
 
 
 def aggregate_of(log: Any, form: str, make: Callable[[], Any], evolve: Callable[[Any, Any], Any]) -> Any:
     if form == "copying":
-        return log.aggregate(make(), evolve, if_erased=evolve(make(), -1))
+        return log.aggregate(make(), evolve, if_erased=evolve(make(), -1), copy=deepcopy)
     return log.aggregate_from(
         make, lambda state, event: evolve(state, event.value), if_erased=lambda: evolve(make(), -1)
     )
@@ -85,11 +89,9 @@ def aggregate_of(log: Any, form: str, make: Callable[[], Any], evolve: Callable[
 
 @pytest.mark.parametrize(
     ("form", "name"),
-    [("in place", name) for name in KINDS] + [("copying", name) for name in KINDS if "same" in KINDS[name].copy],
+    [("in place", name) for name in KINDS] + [("copying", name) for name in KINDS if KINDS[name].is_copyable],
 )
-def test_an_aggregate_answers_as_a_plain_fold(
-    log: Log[Any], stored: MockLog, caplog: pytest.LogCaptureFixture, form: str, name: str
-) -> None:
+def test_an_aggregate_answers_as_a_plain_fold(log: Log[Any], stored: MockLog, form: str, name: str) -> None:
     kind, seeded = KINDS[name], random.Random(f"{form} {name}")
     events: list[int] = []
     firsts: dict[str | None, Position] = {}
@@ -148,26 +150,42 @@ def test_an_aggregate_answers_as_a_plain_fold(
                 events += own
                 firsts[key] = Position(stored.id, stored.last, 0)
     assert stored.values() == events
-    assert caplog.text.count("aggregate_from") == (form == "copying" and "doubted" in kind.copy)
 
 
-@pytest.mark.parametrize("name", [name for name in KINDS if KINDS[name].copy == "refused"])
-def test_a_copy_that_differs_sells_no_seat_twice(log: Log[Any], stored: MockLog, name: str) -> None:
-    def sell_twice(kind: Kind) -> None:
-        shows = log.aggregate(kind.make(), kind.evolve)
-        for _ in range(2):
-            shows.update("s", lambda show: None if "7" in str(kind.look(show)) else Append(7))
-
-    with pytest.raises(synod.InvalidRequestError, match="aggregate_from"):
-        sell_twice(KINDS[name])
-    assert stored.values() in ([], [7])
+@pytest.mark.parametrize("name", [name for name in KINDS if name not in ("number", "optional", "tuple")])
+def test_a_changeable_state_is_refused_at_the_call(log: Log[Any], name: str) -> None:
+    kind = KINDS[name]
+    for initial, if_erased in [(kind.make(), None), (None, kind.make())]:
+        with pytest.raises(synod.InvalidRequestError, match=r"aggregate_from.*`copy`"):
+            log.aggregate(initial, kind.evolve, if_erased=if_erased)
 
 
-def test_a_copied_constant_is_warned_of_once(log: Log[Any], caplog: pytest.LogCaptureFixture) -> None:
-    log.aggregate([OPEN], KINDS["constant"].evolve, copy=list).update("s", count)
-    assert not caplog.messages
-    log.aggregate([OPEN], KINDS["constant"].evolve).update("s", count)
-    assert caplog.text.count("aggregate_from") == 1
+def test_a_state_that_turns_changeable_is_refused_before_anything_is_written(log: Log[Any], stored: MockLog) -> None:
+    carts: synod.Aggregate[Any, Any] = log.aggregate(None, lambda cart, item: push(cart or [], item))
+    with pytest.raises(synod.InvalidRequestError, match="holds a list"):
+        carts.update("s", lambda _: Append(1))
+    assert stored.values() == []
+    add(stored, 1)
+    with pytest.raises(synod.InvalidRequestError, match="holds a list"):
+        carts.read("s")
+
+
+def test_an_immutable_state_is_never_copied(log: Log[Any]) -> None:
+    class Status(Enum):
+        OPEN = 1
+        CLOSED = 2
+
+    @dataclass(frozen=True)
+    class Account:
+        status: Status
+        term: timedelta = timedelta(days=1)
+        before: "Account | None" = None
+
+    opened = Account(Status.OPEN)
+    accounts = log.aggregate(opened, lambda account, _: Account(Status.CLOSED, before=account))
+    assert accounts.read("s") is opened
+    log.append(*range(20), streams="s")
+    assert accounts.update("s", lambda account: Append(-1) if account.status is Status.OPEN else None) is None
 
 
 def test_the_fold_sees_each_entry_once_despite_conflicts_and_refusals(log: Log[Any], stored: MockLog) -> None:

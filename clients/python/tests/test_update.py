@@ -32,6 +32,7 @@ def seen_by(log: Log[Any], *decisions: Decide, start: Any = None) -> list[Any]:
     seen: list[Any] = []
 
     def decide(history: History[Any]) -> Append[Any] | None:
+        _ = history.has_erased
         seen.append(copy.deepcopy(history.values))
         return decisions[len(seen) - 1](history)
 
@@ -172,21 +173,3 @@ def test_without_a_quorum_a_decision_that_appends_nothing_fails(url: str, hosts:
             host.cut_off()
         with pytest.raises(synod.UnavailableError):
             seen_by(log, lambda _: None)
-
-
-@pytest.mark.parametrize("kind", ["update", "aggregate"])
-def test_a_write_past_its_stream_is_warned_of_once(log: Log[Any], caplog: pytest.LogCaptureFixture, kind: str) -> None:
-    def update(append: Append[Any] | None) -> None:
-        if kind == "update":
-            log.stream("seat", "row").update(lambda _: append)
-        else:
-            log.aggregate(0, lambda state, _: state + 1).update("seat", lambda _: append)
-
-    update(None)
-    update(Append(synod.Value(0, "guest"), "in the seat"))
-    update(Append(synod.Value(1, "guest"), streams="seat"))
-    assert not caplog.messages
-    update(Append(2, streams="guest"))
-    update(Append(synod.Value(3, "guest")))
-    assert ["'seat'" in message for message in caplog.messages] == [True]
-    assert list(log.stream("guest").read().values) == [0, 1, 2, 3]

@@ -10,7 +10,7 @@ from typing import Any, Generic, TypeAlias, TypeVar
 
 from ._codec import Codec
 from ._errors import InvalidRequestError, OtherLogError
-from ._history import History
+from ._history import History, check_erasure_seen
 from ._position import Position, place_of
 
 T = TypeVar("T")
@@ -44,7 +44,10 @@ class Value(Generic[T_co]):
 
 
 class Append(Generic[T_co]):
-    """An atomic write, as the functions of `update` and `process` return it. The arguments are those of `append`."""
+    """An atomic write, as the functions of `update` and `process` return it. The arguments are those of `append`.
+
+    In an update or a command, the call takes the `key`, and an `Append` with one is refused.
+    """
 
     __slots__ = ("conditions", "headers", "key", "streams", "values")
 
@@ -123,18 +126,33 @@ def conditions_of(given: Conditions) -> tuple[tuple[str, Position], ...]:
         return tuple(given.items())
     if not given.streams:
         raise InvalidRequestError("a condition needs named streams, but this history is of the whole log")
+    check_erasure_seen(given, "read history.has_erased before you pass the history as if_unchanged")
     return tuple((stream, given.next) for stream in given.streams)
 
 
-def in_streams(append: Append[T], streams: tuple[str, ...]) -> Append[T]:
-    """Returns a copy in which the values that name no stream go into the given ones."""
+def streams_of(append: Append[T], value: T | Value[T]) -> tuple[str, ...]:
+    return append.streams + names_of(value.streams) if isinstance(value, Value) else append.streams
+
+
+def as_decision(append: Append[T], read: tuple[str, ...]) -> Append[T]:
+    """Checks what a decision has returned. In the copy, values that name no stream go into the streams read."""
+    if append.key is not None:
+        raise InvalidRequestError(
+            "the Append of a decision cannot have a key, because a repeat would be decided anew, and might be denied"
+            " although it is written; give the key to the call, as in update(..., key=key)"
+        )
 
     def place(value: T | Value[T]) -> T | Value[T]:
         own = value if isinstance(value, Value) else Value(value)
-        return Value(own.value, names_of(own.streams) or (() if append.streams else streams), own.headers)
+        return own if streams_of(append, own) else Value(own.value, read, own.headers)
 
-    placed = Append[T](*map(place, append.values), streams=append.streams, headers=append.headers, key=append.key)
+    placed = Append[T](*map(place, append.values), streams=append.streams, headers=append.headers)
     placed.conditions = append.conditions
+    if placed.values and all(set(read).isdisjoint(streams_of(placed, value)) for value in placed.values):
+        raise InvalidRequestError(
+            f"the decision has read {' and '.join(map(repr, read))} but writes only to other streams, so the next one"
+            " would not see it; name a stream that was read in `streams` as well, or use append(..., if_unchanged=...)"
+        )
     return placed
 
 
@@ -145,6 +163,11 @@ def encode(codec: Codec[T], append: Append[T], move: Move | None = None) -> Enco
         raise InvalidRequestError(f"an append has 1 to {VALUES_MAX} values, and this one has {count}")
     if append.key is not None:
         check_key(append.key)
+    if count > 1 and not append.streams and len({not streams_of(append, value) for value in append.values}) > 1:
+        raise InvalidRequestError(
+            "some values of the append have a stream and others have none, so no reader of a stream would get those;"
+            " give each value a stream, or give `streams` to the whole append"
+        )
     values = ",".join([_value_json(codec, value, append) for value in append.values])
     rest = conditions_json(append.conditions, move) if append.conditions or move else ""
     return Encoded(values, count, rest, append.key)

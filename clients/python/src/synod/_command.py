@@ -5,17 +5,16 @@ import copy
 import random
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from time import monotonic
 from typing import Generic, TypeAlias, TypeVar
 
-from ._append import Append, Encoded, check_whole_streams, encode, in_streams
+from ._append import Append, Encoded, as_decision, check_whole_streams, encode
 from ._clock import tick
-from ._cluster import logger
 from ._command_key import CommandKey, repeated
-from ._errors import UNANSWERED, ConflictError, InvalidRequestError, LogGoneError, OtherLogError, UnknownOutcomeError
+from ._errors import UNANSWERED, ConflictError, InvalidRequestError, LogGoneError, OtherLogError, erased_error
 from ._fold import Fold, Load
-from ._history import Page, is_immutable, values_before
+from ._history import Page, is_immutable
 from ._kept import Batch, Decided, KeptState, KeptStream, StateCache
 from ._position import Position, further
 from ._reader import Pages, Reader
@@ -70,7 +69,6 @@ class Command(Generic[S, T]):
         """Whether the next decision needs a confirmed state, because a guard on its append would not be enough."""
         self._is_repeat = False
         self._gives_state_away = False
-        self._written: Batch[S] | None = None
         self._conflict: BaseException | None = None
         self._declined: _Basis[S] | None = None
         """The basis of the last decision, if that has written nothing or has raised."""
@@ -92,35 +90,9 @@ class Command(Generic[S, T]):
             return decision[1]
 
         position = await self._run(decide)
-        if self._key:
-            if self._is_repeat:
-                raise repeated(self._key.text, position)
-        elif position and self._written and (key := self._written.last.append.key):
-            last = results[0]
-            if await self._find_first_result(decide, self._written, position, key):
-                if results[0] != last:
-                    raise repeated(key, position)
-                logger.warning("A repeat's first result may have rested on erased events; give the key to the call")
+        if self._key and self._is_repeat:
+            raise repeated(self._key.text, position)
         return results[0]
-
-    async def _find_first_result(self, decide: _Decide[S, T], batch: Batch[S], at: Position, key: str) -> bool:
-        """Decides again on the state before an append with its own key, if an earlier call may have written it.
-
-        Returns whether an erasure has put that state in doubt.
-        """
-        try:
-            if await self._bridge.run(self._is_next(batch.since, at)):
-                return False
-            before = await self._load.run(None, before=at)
-        except Exception as error:
-            raise UnknownOutcomeError(f"the append is at {at}, but its result is not known: {error}") from error
-        try:
-            append = checked(await decide(before.state))
-            if append and append.key == key and self._encode(append).values == batch.last.append.values:
-                return before.has_erased
-        except Exception as error:
-            raise repeated(key, at) from error
-        raise repeated(key, at)
 
     async def update(self, function: Callable[[S], Append[T] | Awaitable[Append[T] | None] | None]) -> Position | None:
         return await self._run(lambda state: self._bridge.resolve(function(state)))
@@ -170,6 +142,10 @@ class Command(Generic[S, T]):
         return Pages(Reader(self._session.cluster, (self._name,)), start, seconds, may_lag)
 
     async def _decision(self, decide: _Decide[S, T], basis: _Basis[S], permit: Permit) -> Decided[S] | None:
+        if self._fold.refuses(basis.kept):
+            self._declined = None
+            self._raised = erased_error((self._name,), "give the aggregate `if_erased`, the state of such a stream")
+            return None
         if self._declined and self._declined.state is basis.state and basis.batch is None:
             return None
         self._count_attempt()
@@ -188,17 +164,14 @@ class Command(Generic[S, T]):
         self._declined = None
         hides_state = self._fold.is_in_place or encoded.key is not None
         is_shared = not (self._is_alone or hides_state or append.conditions)
-        # The mark counts in a key's digest, which a repeat must match. It may also have caused a refusal.
-        names_mark = append.key is None and not self._is_alone
-        return Decided(encoded, append.conditions, after, is_shared, hides_state, names_mark)
+        # The mark may have caused a refusal.
+        return Decided(encoded, append.conditions, after, is_shared, hides_state, names_mark=not self._is_alone)
 
     def _encode(self, append: Append[T]) -> Encoded:
-        placed = in_streams(append, (self._name,))
+        placed = as_decision(append, (self._name,))
         if self._key:
             self._key.stamp(placed)
-        encoded = encode(self._session.codec, placed)
-        self._session.strays.check((self._name,), placed)
-        return encoded
+        return encode(self._session.codec, placed)
 
     def _count_attempt(self) -> None:
         """A long load does not use up the time for conflicts. However slow the function is, it gets a second try."""
@@ -258,13 +231,6 @@ class Command(Generic[S, T]):
             self._stream.reset(new)
             self._load.progress = None
 
-    async def _is_next(self, since: Position, at: Position) -> bool:
-        """Returns whether the state that ends at `since` is also the state just before `at`."""
-        if at <= (end := replace(since, log=at.log)):
-            return at == end
-        page = await Reader(self._session.cluster, (self._name,)).read(since)
-        return not values_before(page, at).values and not page.has_known_erasure
-
     async def _is_confirmed(self, basis: _Basis[S], permit: Permit) -> bool:
         is_confirmed = basis.kept.freshness.confirmed_at > self._called_at
         self._needs_confirmed = True
@@ -280,10 +246,11 @@ class Command(Generic[S, T]):
         if self._fold.is_in_place:
             self._load.progress = None
             self._stream.reset(basis.kept)
-        if not (kept := self._stream.kept) or not self._stream.is_at(basis.state):
+        # An immutable state may be the same object before and after an erasure.
+        if not (kept := self._stream.kept) or not self._stream.is_at(basis.state) or self._fold.refuses(kept):
             return None
         if kept.freshness.confirmed_at < self._called_at and not (kept.freshness.mark and decided.names_mark):
-            # A key of the decision's own is judged before the condition and the guard (rule T4).
+            # Without a guard, the append would not notice an erasure.
             self._needs_confirmed = True
             return None
         batch, offset = self._stream.add(decided, self._called_at)
@@ -296,7 +263,6 @@ class Command(Generic[S, T]):
             self._stream.withdraw(batch)
             raise
         if not isinstance(batch.outcome, BaseException):
-            self._written = batch
             return batch.outcome and further(batch.outcome, offset)
         # Commands share the error, whose traceback would grow with each raise.
         error = copy.copy(batch.outcome)

@@ -6,8 +6,8 @@ from collections.abc import Awaitable, Callable
 from dataclasses import replace
 from typing import Any, TypeVar
 
-from ._append import Append, Encoded, Value, check_key, conditions_json, names_of
-from ._errors import FORBIDDEN, ConflictError, InvalidRequestError, LogGoneError, RepeatedCommandError, SynodError
+from ._append import Append, Encoded, Value, check_key, conditions_json, streams_of
+from ._errors import FORBIDDEN, ConflictError, LogGoneError, RepeatedCommandError, SynodError
 from ._position import Position
 from ._reader import Reader
 from ._session import Session
@@ -41,16 +41,13 @@ class CommandKey:
         return keys.position_of(self.text)
 
     def stamp(self, placed: Append[T]) -> None:
-        """Adds the key and the header to the copy that `in_streams` has made."""
-        if placed.key is not None:
-            raise InvalidRequestError("the call has a key, so its Append cannot have one too")
+        """Adds the key and the header to the copy that `as_decision` has made."""
         for offset, value in enumerate(placed.values):
-            if isinstance(value, Value) and {*placed.streams, *names_of(value.streams)}.intersection(self._streams):
+            if isinstance(value, Value) and not set(self._streams).isdisjoint(streams_of(placed, value)):
                 headers = {**(value.headers or {}), HEADER: f"{self.text} {offset} {self._nonce}"}
                 placed.values = (*placed.values[:offset], replace(value, headers=headers), *placed.values[offset + 1 :])
                 placed.key = self.text
                 return
-        raise InvalidRequestError("a call with a key must write a value to a stream that it reads, or write nothing")
 
     async def run(self, call: Callable[[], Awaitable[T]]) -> T:
         """Makes the call anew while another call has the key, since that call's append may still be under way."""

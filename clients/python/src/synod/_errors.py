@@ -36,7 +36,15 @@ class FencedError(ConflictError):
 
 
 class LogGoneError(SynodError):
-    """Retention has dropped a part of the log that the call needs, or that part is lost at every learner."""
+    """Values that the call needs are gone: dropped by retention, erased, or lost at every learner."""
+
+
+def erased_error(streams: tuple[str, ...], remedy: str) -> LogGoneError:
+    """Returns the refusal of a decision that has not said what an erased value means."""
+    return LogGoneError(
+        f"a value of {' or '.join(map(repr, streams))} is erased, perhaps with another stream that had it,"
+        f" so a decision on the rest may be wrong; {remedy}"
+    )
 
 
 class OtherLogError(SynodError):

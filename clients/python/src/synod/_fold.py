@@ -9,9 +9,8 @@ from typing import Any, Generic, TypeVar
 
 from ._append import Encoded
 from ._codec import Codec
-from ._copier import Copier
 from ._errors import InvalidRequestError, LogGoneError, OtherLogError
-from ._history import Freshness, Page, data_of, decode, values_before
+from ._history import Freshness, Page, changeable_part, data_of, decode
 from ._kept import KeptState
 from ._position import Position
 from ._reader import Pages
@@ -35,7 +34,7 @@ class AggregateEvent(Generic[T]):
 
 
 class Fold(Generic[S, T]):
-    """Without a copier, it changes states in place, and `evolve` gets an `AggregateEvent` instead of a value."""
+    """A fold in place keeps no earlier state, and its `evolve` gets an `AggregateEvent` instead of a value."""
 
     def __init__(
         self,
@@ -44,12 +43,13 @@ class Fold(Generic[S, T]):
         initial: Callable[[], S],
         if_erased: Callable[[], S] | None = None,
         *,
-        copier: Copier[S] | None = None,
+        is_in_place: bool = True,
+        copy: Callable[[S], S] | None = None,
     ) -> None:
         self._codec = codec
         self._evolve = evolve
-        self._copier = copier
-        self.is_in_place = copier is None
+        self._copy = copy
+        self.is_in_place = is_in_place
         self.initials = [initial] if if_erased is None else [initial, if_erased]
         """The last makes the state of a stream with an erased event."""
         if not all(map(callable, self.initials)):
@@ -57,7 +57,11 @@ class Fold(Generic[S, T]):
         self._may_be_none = any(make() is None for make in self.initials)
 
     def copy(self, state: S) -> S:
-        return self._copier(state) if self._copier else state
+        return self._copy(state) if self._copy else state
+
+    def refuses(self, kept: KeptState[S]) -> bool:
+        """Returns whether the stream has an erased event, although the application has no state for such a stream."""
+        return kept.has_erased and len(self.initials) == 1
 
     def after(self, state: S, stream: str, append: Encoded) -> S:
         """Folds a decision from its bytes, so that the kept state is the one that a read would give.
@@ -81,15 +85,37 @@ class Fold(Generic[S, T]):
             elif state is not None or self._may_be_none:
                 continue
             raise InvalidRequestError("the function that folds an event must return the state, and cannot be async")
+        if events and not (self.is_in_place or self._copy):
+            # An initial state such as `None` or `()` says nothing about the later ones.
+            _check_immutable(state)
         return state
 
 
-def copying_fold(
-    codec: Codec[T], evolve: Callable[[S, T], S], initial: S, if_erased: S | EllipsisType, copy: Callable[[S], S]
+def _check_immutable(state: object) -> None:
+    if kind := changeable_part(state):
+        raise InvalidRequestError(
+            f"`aggregate` copies nothing, so it needs immutable states, but this one is or holds a {kind.__name__};"
+            " use aggregate_from, or pass a function of your own as `copy`"
+        )
+
+
+def fold_of_values(
+    codec: Codec[T],
+    evolve: Callable[[S, T], S],
+    initial: S,
+    if_erased: S | EllipsisType,
+    copy: Callable[[S], S] | None,
 ) -> Fold[S, T]:
-    states = [one for one in (initial, if_erased) if not isinstance(one, EllipsisType)]
-    copier = Copier(copy, states, evolve)
-    return Fold(codec, evolve, *[partial(copier, copier(one)) for one in states], copier=copier)
+    """Returns the fold of `Log.aggregate`, which leaves each state as it is."""
+
+    def maker(state: S) -> Callable[[], S]:
+        if copy:
+            return partial(copy, copy(state))
+        _check_immutable(state)
+        return lambda: state
+
+    erased = None if isinstance(if_erased, EllipsisType) else maker(if_erased)
+    return Fold(codec, evolve, maker(initial), erased, is_in_place=False, copy=copy)
 
 
 class Load(Generic[S, T]):
@@ -111,7 +137,6 @@ class Load(Generic[S, T]):
         own: Page | None = None,
         *,
         may_lag: bool = False,
-        before: Position | None = None,
         is_erased: bool = False,
     ) -> KeptState[S]:
         """Continues a state, or folds the whole stream if an erasure, a restore or retention has come between.
@@ -141,7 +166,6 @@ class Load(Generic[S, T]):
                 break
             try:
                 if failure is None:
-                    page = values_before(page, before) if before else page
                     kept = self._take(kept, page, fresh, is_own=old is None or self.found > 0)
                     self.found += len(page.values) if old else 0
             except Exception as error:
@@ -155,14 +179,16 @@ class Load(Generic[S, T]):
                 self.progress = replace(kept, freshness=fresh)
                 return self.progress
         self.progress = None
-        return await self.run(None, before=before, is_erased=is_erased and not pages.may_lag)
+        return await self.run(None, is_erased=is_erased and not pages.may_lag)
 
     def _take(self, kept: KeptState[S], page: Page, fresh: Freshness, *, is_own: bool) -> KeptState[S]:
+        kept = replace(kept, has_erased=kept.has_erased or page.has_erased)
         # The slow steps come first, because an interruption during them leaves the state whole.
-        events = self._fold.events(self._stream, page)
+        # Of a stream that is refused only the keys count, and the application's fold may not expect a gap.
+        events = [] if self._fold.refuses(kept) else self._fold.events(self._stream, page)
         kept.keys.note(page)
         state = self._fold.copy(kept.state) if events and not is_own else kept.state
         self.progress = None
         state = self._fold.over(state, events)
-        self.progress = KeptState(state, page.next, fresh, kept.has_erased or page.has_erased, kept.keys).stale()
+        self.progress = KeptState(state, page.next, fresh, kept.has_erased, kept.keys).stale()
         return self.progress

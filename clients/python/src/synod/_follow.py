@@ -58,6 +58,17 @@ class Following(Generic[T]):
             not self._values and page is not None and end is not None and page.next.log == end.log and page.next >= end
         )
 
+    @property
+    def lacks_start(self) -> bool:
+        return self._start == "latest"
+
+    async def begin(self) -> None:
+        """Turns the start "latest" into a position. It raises in an outage, since a later end would skip values."""
+        if self.lacks_start:
+            session = self._sessions.current()
+            reader = Reader(session.cluster, self._streams, lambda: self.is_closed)
+            self._start = self.next = await session.bridge.run(reader.end())
+
     async def take(self) -> Entry[T] | None:
         """Waits for the next value. Returns `None` once the follower or its log is closed."""
         while not self.has_ended():
@@ -117,8 +128,6 @@ class Following(Generic[T]):
         if self._end is None or monotonic() - self._progress_at > _DOUBT_SECONDS:
             self._end = await reader.end()
             self._progress_at = monotonic()
-        if self._start == "latest":
-            self._start = self._end
         page = await reader.page(self._start, self._end, _WAIT_SECONDS if self._has_caught_up else 0)
         if page.next.log != self._end.log:
             self._end = None

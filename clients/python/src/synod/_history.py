@@ -3,19 +3,22 @@
 import base64
 from collections.abc import Mapping
 from dataclasses import dataclass, fields, is_dataclass, replace
-from datetime import date, datetime
+from datetime import date, datetime, time, timedelta
 from decimal import Decimal
+from enum import Enum
+from fractions import Fraction
 from functools import cached_property
 from typing import Any, Generic, TypeVar, cast
 from uuid import UUID
 
 from ._codec import Codec
-from ._errors import DecodeError
+from ._errors import DecodeError, erased_error
 from ._position import Position, position_at
 
 T = TypeVar("T")
 
-_SCALARS = {type(None), bool, int, float, str, bytes, Decimal, UUID, date, datetime}
+_SCALARS = {type(None), bool, int, float, complex, str, bytes, Decimal, Fraction, UUID}
+_SCALARS |= {date, datetime, time, timedelta, range}
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,27 +57,53 @@ class Entry(Generic[T]):
             return self.time
 
 
-@dataclass(frozen=True)
+@dataclass(init=False)
 class History(Generic[T]):
     """The result of a read, oldest value first."""
 
     streams: tuple[str, ...]
-    """The names and prefixes that were read."""
+    """The names that were read, and the prefixes, each with a `*` at its end."""
     entries: list[Entry[T]]
     next: Position
     """How far the log was read. A later read continues here, and a condition on the streams names this position."""
-    is_complete: bool = True
+    is_complete: bool
     """False if retention may have dropped earlier values of these streams, which only the start "earliest" allows."""
-    has_erased: bool = False
-    """Whether a value of these streams is erased, also by the erasure of another stream that had the value.
+    _has_erased: bool
 
-    A host of 0.4.0 makes it true as soon as the log has any erasure.
-    """
+    def __init__(
+        self,
+        streams: tuple[str, ...],
+        entries: list[Entry[T]],
+        next: Position,  # noqa: A002
+        is_complete: bool = True,
+        has_erased: bool = False,
+    ) -> None:
+        self.streams = streams
+        self.entries = entries
+        self.next = next
+        self.is_complete = is_complete
+        self._has_erased = has_erased
+        self._was_asked = False
+
+    @property
+    def has_erased(self) -> bool:
+        """Whether a value of these streams is erased, also by the erasure of another stream that had the value.
+
+        If one is, `update` and `if_unchanged` raise `LogGoneError` unless this property has been read. So put it first
+        in a condition. A host of 0.4.0 makes it true as soon as the log has any erasure.
+        """
+        self._was_asked = True
+        return self._has_erased
 
     @cached_property
     def values(self) -> list[T]:
         """The values of the entries that are not erased."""
         return [entry.value for entry in self.entries if not entry.erased]
+
+
+def check_erasure_seen(history: History[Any], remedy: str) -> None:
+    if history._has_erased and not history._was_asked:
+        raise erased_error(history.streams, remedy)
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,11 +175,6 @@ def joined(pages: list[Page]) -> Page:
     return Page(values, pages[-1].next, pages[-1].last_instance, is_complete, has_erased, fresh)
 
 
-def values_before(page: Page, end: Position) -> Page:
-    """Cuts a page's values off. It ignores the log's id, because a restore keeps the places of values."""
-    return replace(page, values=[raw for raw in page.values if Position(end.log, raw["instance"], raw["index"]) < end])
-
-
 def decode_history(codec: Codec[T], streams: tuple[str, ...], page: Page) -> History[T]:
     entries = [decode(codec, page.next.log, raw) for raw in page.values]
     return History(streams, entries, page.next, page.is_complete, page.has_erased)
@@ -176,18 +200,27 @@ class Decoder(Generic[T]):
         return decode(self._codec, log, raw)
 
 
-def is_immutable(value: object, depth_left: int = 8) -> bool:
-    kind = type(value)
-    if kind in _SCALARS:
-        return True
-    if isinstance(value, tuple | frozenset) and not hasattr(value, "__dict__"):
-        parts = list(value)
-    elif is_dataclass(value) and getattr(vars(kind).get("__dataclass_params__"), "frozen", False):
-        parts = [getattr(value, field.name, None) for field in fields(value)]
-        parts += getattr(value, "__dict__", {}).values()
-    else:
-        return False
-    return depth_left > 0 and all(is_immutable(part, depth_left - 1) for part in parts)
+def is_immutable(value: object) -> bool:
+    return changeable_part(value) is None
+
+
+def changeable_part(value: object) -> type | None:
+    """Returns the type of a part that is no scalar, enum, tuple, frozenset or frozen dataclass, if there is one."""
+    parts, seen = [value], set()
+    while parts:
+        part = parts.pop()
+        kind = type(part)
+        if kind in _SCALARS or isinstance(part, Enum) or id(part) in seen:
+            continue
+        seen.add(id(part))
+        if isinstance(part, tuple | frozenset) and not hasattr(part, "__dict__"):
+            parts += part
+        elif is_dataclass(part) and getattr(vars(kind).get("__dataclass_params__"), "frozen", False):
+            parts += [getattr(part, field.name, None) for field in fields(part)]
+            parts += getattr(part, "__dict__", {}).values()
+        else:
+            return kind
+    return None
 
 
 def as_read(written: dict[str, Any], at: Position) -> dict[str, Any]:

@@ -54,9 +54,6 @@ class Decided(Generic[S]):
 class Batch(Generic[S]):
     """The decisions that share an append."""
 
-    since: Position
-    """Where the state of its first decision ends. It is known once the batch is sent."""
-
     def __init__(self, first: Decided[S]) -> None:
         self.last = first
         self.values: list[str] = []
@@ -136,13 +133,13 @@ class KeptStream(Generic[S]):
 
     def _send_first(self) -> None:
         if self.kept and self._batches and not (batch := self._batches[0]).sent_at:
-            batch.sent_at, batch.since = tick(), self.kept.next
+            batch.sent_at = tick()
             # The append has a task of its own, so that no caller's cancellation reaches the other commands.
-            batch.task = asyncio.create_task(self._send(batch, self.kept.freshness))
+            batch.task = asyncio.create_task(self._send(batch, self.kept.next, self.kept.freshness))
             batch.task.add_done_callback(lambda task: self._settle(batch, task))
 
-    async def _send(self, batch: Batch[S], fresh: Freshness) -> Position:
-        rest = conditions_json(((self._name, batch.since), *batch.last.conditions), None)
+    async def _send(self, batch: Batch[S], since: Position, fresh: Freshness) -> Position:
+        rest = conditions_json(((self._name, since), *batch.last.conditions), None)
         rest += fresh.mark_json(batch.called_at) if batch.last.names_mark else ""
         at = await self._write(Encoded(",".join(batch.values), batch.count, rest, batch.last.append.key))
         # An append without a guard says nothing about erasures.
@@ -159,7 +156,7 @@ class KeptStream(Generic[S]):
         self.conflicts = self.conflicts + 1 if isinstance(at, ConflictError | LogGoneError | OtherLogError) else 0
         if self.kept is None or batch not in self._batches:
             return
-        # An append with a key of its own names no mark, and as a repeat it has written nothing.
+        # Only an append that could name the mark lets the next command decide without a read.
         if not (isinstance(at, Position) and at.log == self.kept.next.log and batch.last.names_mark):
             self.reset(self.kept.stale())
             return

@@ -13,7 +13,7 @@ from contextlib import AsyncExitStack, suppress
 from typing import Any, Generic, Protocol, TypeVar
 from weakref import WeakKeyDictionary
 
-from ._append import Append, Encoded, check_name, check_whole_streams
+from ._append import Append, Encoded, check_name
 from ._claim import Claim
 from ._cluster import Cluster
 from ._codec import Codec
@@ -22,7 +22,6 @@ from ._history import Entry, History, StreamPage, decode, decode_history
 from ._kept import StateCache
 from ._position import Position
 from ._reader import Reader, Start, check_start
-from ._stray_update import StrayUpdateWarning
 from ._update_queue import Queues
 from ._writer import Writer
 
@@ -59,7 +58,6 @@ class Session(Generic[T]):
         self.codec = codec
         self.cluster = cluster
         self.bridge = bridge
-        self.strays = StrayUpdateWarning()
         self.process = os.getpid()
         self.caller = threading.current_thread()
         """The thread of the last call. Under asyncio, that thread runs the event loop."""
@@ -134,6 +132,9 @@ class Session(Generic[T]):
     async def write(self, append: Encoded) -> Position:
         return await self.bridge.run(self.writer.write(append))
 
+    async def position(self) -> Position:
+        return await self.bridge.run(Reader(self.cluster, ()).end())
+
     async def read_last(self, streams: tuple[str, ...], count: int) -> list[Entry[T]]:
         if not isinstance(count, int) or count < 1:
             raise InvalidRequestError(f"count is {count!r}; it must be a whole number, 1 or more")
@@ -148,21 +149,6 @@ class Session(Generic[T]):
         for name in filter(None, (prefix, after)):
             check_name("stream", name)
         return await self.bridge.run(Reader(self.cluster, ()).list_streams(prefix, after or "", limit))
-
-
-def selection(names: tuple[str, ...]) -> tuple[str, ...]:
-    """Checks the names and prefixes that a reader asks for."""
-    for name in names:
-        check_name("stream", name)
-    return tuple(dict.fromkeys(names))
-
-
-def exact_selection(names: tuple[str, ...]) -> tuple[str, ...]:
-    """Checks the names of streams that a reader asks for, none of which may be a prefix."""
-    if not names:
-        raise InvalidRequestError("stream_named needs a name; stream() selects the whole log")
-    check_whole_streams(names)
-    return selection(names)
 
 
 def checked(result: Append[T] | None) -> Append[T] | None:

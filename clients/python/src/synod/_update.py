@@ -8,11 +8,11 @@ from dataclasses import replace
 from time import monotonic
 from typing import Generic, TypeVar
 
-from ._append import Append, Encoded, check_whole_streams, conditions_of, encode, in_streams
+from ._append import Append, Encoded, as_decision, check_whole_streams, encode
 from ._clock import tick
 from ._command_key import CommandKey
 from ._errors import UNANSWERED, ConflictError, InvalidRequestError, LogGoneError, OtherLogError
-from ._history import Decoder, History, Page, joined
+from ._history import Decoder, History, Page, check_erasure_seen, joined
 from ._position import Position
 from ._reader import Reader, Start, check_start
 from ._session import Session, checked
@@ -22,6 +22,7 @@ from ._used_keys import UsedKeys
 T = TypeVar("T")
 
 _TURN_SECONDS_MAX = 1.0
+_ERASED_REMEDY = "read history.has_erased first in the function, or pass the start 'earliest' to decide on what is left"
 
 
 class Updating(Generic[T]):
@@ -75,15 +76,14 @@ class Updating(Generic[T]):
                     continue
                 await self._check_key()
                 raise
-            # A used key is judged before the condition (rule T4), which therefore may not notice an outdated history.
-            if (append is None or append.key is not None) and not await self._stands():
-                continue
             if append is None:
+                if not await self._stands():
+                    continue
                 if not first:
                     await self._check_key()
                 return first
-            # The mark counts in a key's digest, which a repeat must match. It may also have caused a refusal.
-            mark = "" if append.key is not None or was_refused else self._known.freshness.mark_json(self._called_at)
+            # The mark may have caused a refusal.
+            mark = "" if was_refused else self._known.freshness.mark_json(self._called_at)
             self._may_lag = False
             try:
                 return await self._session.write(self._encode(append, mark))
@@ -122,7 +122,6 @@ class Updating(Generic[T]):
         if self._key:
             self._key.stamp(append)
         encoded = encode(self._session.codec, append)
-        self._session.strays.check(self._streams, append)
         return replace(encoded, rest=encoded.rest + mark)
 
     def _first_position(self) -> Position | None:
@@ -144,12 +143,22 @@ class Updating(Generic[T]):
 
     async def _decision(self) -> Append[T] | None:
         history = self._decoder.history(self._known)
-        with self._permit.deciding():
-            decided = checked(await self._session.bridge.resolve(self._decide(history)))
+        try:
+            with self._permit.deciding():
+                decided = checked(await self._session.bridge.resolve(self._decide(history)))
+        except Exception:
+            # An exception may be the function's way to refuse, which is a decision too.
+            self._check_erasure_seen(history)
+            raise
+        self._check_erasure_seen(history)
         if decided is not None:
-            decided = in_streams(decided, self._streams)
-            decided.conditions = conditions_of(history) + decided.conditions
+            decided = as_decision(decided, self._streams)
+            decided.conditions = (*((stream, self._known.next) for stream in self._streams), *decided.conditions)
         return decided
+
+    def _check_erasure_seen(self, history: History[T]) -> None:
+        if self._start != "earliest":
+            check_erasure_seen(history, _ERASED_REMEDY)
 
     async def _begin(self) -> None:
         """Runs on the event loop."""

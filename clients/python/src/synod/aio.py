@@ -9,7 +9,6 @@ import inspect
 import sys
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Generator, Mapping
 from contextlib import suppress
-from copy import deepcopy
 from types import EllipsisType, TracebackType
 from typing import Any, Generic, Self, TypeVar, cast, overload
 
@@ -20,14 +19,16 @@ from ._command import Command, Decision
 from ._consume import Consuming
 from ._consumer_calls import Target
 from ._erasure import Erasure, await_erasure, erase, erasure
+from ._errors import InvalidRequestError
 from ._exit import is_ending
-from ._fold import AggregateEvent, Fold, copying_fold
+from ._fold import AggregateEvent, Fold, fold_of_values
 from ._follow import Following
 from ._history import Entry, History, StreamPage
 from ._outbox import Ticket
 from ._position import Position
 from ._reader import Start
-from ._session import Session, exact_selection, selection
+from ._selection import of_names, of_patterns, of_prefixes, union
+from ._session import Session
 from ._sessions import Sessions
 from ._tokens import Supplier
 from ._update import Updating
@@ -119,6 +120,9 @@ class Log(Generic[T]):
         positions. If one of those streams has got a value since, the call raises `ConflictError`. `key` is an
         idempotency key of your own, under which any process may repeat the append.
 
+        Either all values have a stream, or none. A history with an erased value raises `LogGoneError`, unless its
+        `has_erased` has been read.
+
         After the log's timeout, the call raises `NotSubmittedError` or `UnknownOutcomeError`.
         """
         append: Append[T] = Append(*values, streams=streams, headers=headers, if_unchanged=if_unchanged, key=key)
@@ -145,16 +149,26 @@ class Log(Generic[T]):
         with suppress(ClosedError):
             await self._session.writer.flush()
 
+    async def position(self) -> Position:
+        """Returns the end of the log: a position after every append that had its outcome before the call."""
+        return await self._session.position()
+
     def stream(self, *names: str) -> "Stream[T]":
-        """Selects up to 16 streams. A name that ends in `*` is a prefix. No name at all selects the whole log."""
-        return Stream(self._sessions, selection(names))
+        """Selects up to 16 streams by their exact names. No name at all selects the whole log.
+
+        No stream's name ends in `*`, so such a name raises `InvalidRequestError`.
+        """
+        return Stream(self._sessions, of_names(names))
+
+    def streams_with_prefix(self, *prefixes: str) -> "Stream[T]":
+        """Selects the streams whose names begin with one of 1 to 16 prefixes, which have no `*` at their end."""
+        return Stream(self._sessions, of_prefixes(prefixes))
 
     def stream_named(self, *names: str) -> "Stream[T]":
-        """Selects 1 to 16 streams by their exact names. Use it for names that are made of input.
-
-        It never takes a name as a prefix. No stream's name ends in `*`, so such a name raises `InvalidRequestError`.
-        """
-        return Stream(self._sessions, exact_selection(names))
+        """Deprecated: use `stream`, which takes exact names too. This call needs at least one name."""
+        if not names:
+            raise InvalidRequestError("stream_named needs a name; stream() selects the whole log")
+        return self.stream(*names)
 
     def aggregate_from(
         self,
@@ -168,6 +182,8 @@ class Log(Generic[T]):
         `initial` makes a new state at each call, and so does `if_erased`, for a stream with an erased event. `evolve`
         returns the state after an event, and may change it in place. Nothing is copied, so a command must not change
         its state, nor keep or return a changeable part of it.
+
+        Without `if_erased`, a command or a read of a stream with an erased event raises `LogGoneError`.
         """
         return Aggregate(self._sessions, Fold(self._sessions.codec, evolve, initial, if_erased))
 
@@ -177,15 +193,16 @@ class Log(Generic[T]):
         evolve: Callable[[S, T], S],
         *,
         if_erased: S | EllipsisType = ...,
-        copy: Callable[[S], S] = deepcopy,
+        copy: Callable[[S], S] | None = None,
     ) -> "Aggregate[S, T]":
         """Like `aggregate_from`, which you should prefer, but it takes states, and `evolve` gets only values.
 
-        Commands and `evolve` get states from `copy`, so they may change them. If the default makes a copy that is not
-        equal, the aggregate raises `InvalidRequestError`; where it cannot tell, it warns once. Commands that wait for
-        one stream share an append, unless they have a key or a condition. An event that cannot be folded is refused.
+        The states must be immutable: scalars, enums, and tuples, frozensets and frozen dataclasses of such values. Any
+        other state raises `InvalidRequestError`, unless you give a function `copy`, whose copies commands and `evolve`
+        may change. Commands that wait for one stream share an append, unless they have a key or a condition. An event
+        that cannot be folded is refused.
         """
-        return Aggregate(self._sessions, copying_fold(self._sessions.codec, evolve, initial, if_erased, copy))
+        return Aggregate(self._sessions, fold_of_values(self._sessions.codec, evolve, initial, if_erased, copy))
 
     async def list_streams(self, prefix: str = "", *, after: str | None = None, limit: int = 100) -> StreamPage:
         """Returns a page of up to `limit` (1 to 1,000) streams that begin with `prefix` and have a retained value.
@@ -221,10 +238,10 @@ class Log(Generic[T]):
     def consumer(self, name: str, streams: Names = (), *, lease: float = 10, hung_after: float = 60) -> "Consumer[T]":
         """Returns a reader of the given streams, or of the whole log, whose position the log stores under `name`.
 
-        Standbys wait `lease` seconds (1 to 3,600) for a silent owner. A function that has had one value for
-        `hung_after` seconds is reported as hung.
+        A stream that ends in `*` is a prefix. Standbys wait `lease` seconds (1 to 3,600) for a silent owner. A function
+        that has had one value for `hung_after` seconds is reported as hung.
         """
-        return Consumer(Consuming(self._sessions, name, selection(names_of(streams)), lease, hung_after))
+        return Consumer(Consuming(self._sessions, name, of_patterns(names_of(streams)), lease, hung_after))
 
     async def close(self) -> None:
         """Does what `flush` does, and then ends the connections, the followers and the consumers.
@@ -260,16 +277,22 @@ class Receipt:
 
 
 class Stream(Generic[T]):
-    """Some streams of a log, from `Log.stream`.
+    """Some streams of a log, from `Log.stream` or `Log.streams_with_prefix`.
 
     `start` is a position, a `datetime` with a time zone, `"earliest"` for the oldest value that is retained, or
-    `"latest"` for the end of the log at the first request. Without it a read begins with the log, and raises
+    `"latest"` for the end of the log at the call. Without it a read begins with the log, and raises
     `LogGoneError` if retention may have dropped values of these streams.
     """
 
     def __init__(self, sessions: Sessions[T], names: tuple[str, ...]) -> None:
         self._sessions = sessions
         self._names = names
+
+    def and_(self, other: "Stream[T]") -> "Stream[T]":
+        """Selects these streams and those of `other`, of the same log: up to 16 names and prefixes together."""
+        if not isinstance(other, Stream) or other._sessions is not self._sessions:
+            raise InvalidRequestError("and_ needs the result of stream or streams_with_prefix of the same log")
+        return Stream(self._sessions, union(self._names, other._names))
 
     async def read(self, start: Start = None) -> History[T]:
         """Reads up to the present. The result has every value whose append had returned, in any process."""
@@ -283,7 +306,12 @@ class Stream(Generic[T]):
         return await self._sessions.current().read_last(self._names, count)
 
     def follow(self, start: Start = None, *, on_current: Callable[[], object] | None = None) -> "Follower[T]":
-        """Iterates over the values, and waits for more at the end. `on_current` is called when it has caught up."""
+        """Iterates over the values, and waits for more at the end. `on_current` is called when it has caught up.
+
+        With the start `"latest"`, iterate before you await anything else, or the iteration raises
+        `InvalidRequestError`. Its first step asks for the end of the log, and raises `UnavailableError` if no host
+        tells. To iterate later or in another task, call `follow(await log.position())`.
+        """
         return Follower(Following(self._sessions, self._names, start, on_current))
 
     async def update(
@@ -296,7 +324,11 @@ class Stream(Generic[T]):
         """Reads the streams, and writes what `decide` returns on the condition that they are unchanged.
 
         After a conflict, `decide` is called again with the longer history, until the log's timeout has passed. A value
-        that names no stream goes into all these streams. Returns `None` if `decide` does.
+        that names no stream goes into all these streams. Returns `None` if `decide` does. An `Append` that has a key,
+        or no value in one of these streams, raises `InvalidRequestError`.
+
+        If a value of these streams is erased, the call raises `LogGoneError` unless `decide` has read `has_erased` of
+        its history. With the start `"earliest"` it decides on what an erasure or retention has left.
 
         The decision that counts rests on every value that was acknowledged to any client before this call, and on no
         value whose erasure was. An earlier attempt may see an outdated history. Updates of one stream take turns.
@@ -355,6 +387,11 @@ class Follower(AsyncIterator[Entry[T]]):
 
     def __init__(self, following: Following[T]) -> None:
         self._following = following
+        self._is_prompt = False
+        """Whether the event loop has run nothing else since the call of `follow`."""
+        with suppress(RuntimeError):
+            asyncio.get_running_loop().call_soon(setattr, self, "_is_prompt", False)
+            self._is_prompt = True
 
     @property
     def is_current(self) -> bool:
@@ -371,6 +408,14 @@ class Follower(AsyncIterator[Entry[T]]):
         self._following.is_closed = True
 
     async def __anext__(self) -> Entry[T]:
+        if self._following.lacks_start and not self._following.has_ended():
+            if not self._is_prompt:
+                raise InvalidRequestError(
+                    "other code has run since follow('latest'), so the follower may have missed values;"
+                    " iterate at once, or call follow(await log.position())"
+                )
+            with suppress(ClosedError):
+                await self._following.begin()
         entry = await self._following.take()
         if entry is None:
             raise StopAsyncIteration
