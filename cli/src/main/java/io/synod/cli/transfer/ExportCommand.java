@@ -24,6 +24,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ import picocli.CommandLine.Parameters;
         description = {
                 "Writes the log's values as lines of JSON, with their streams, headers and times, for 'synod import'.",
                 "Without --local, the export has all that was acknowledged before the command began. It leaves out "
-                        + "erased values, and the values of replicated objects and locks."
+                        + "the values of replicated objects and locks."
         })
 public final class ExportCommand extends Subcommand {
 
@@ -71,6 +72,10 @@ public final class ExportCommand extends Subcommand {
             + "lack acknowledged values and erasures.")
     private boolean isLocal;
 
+    @Option(names = "--skip-erased", description = "Leave erased values out. A log that imports the lines takes their "
+            + "streams for whole. Default: the command fails if a selected value is erased.")
+    private boolean skipsErased;
+
     @Option(names = {"-q", "--quiet"}, description = "Show no progress.")
     private boolean quiet;
 
@@ -83,6 +88,10 @@ public final class ExportCommand extends Subcommand {
         Path target = file == null || file.toString().equals("-") ? null : file;
         if (target != null && (Files.isDirectory(target) || !Files.isDirectory(folderOf(target)))) {
             throw new CommandFailure(ExitStatus.USAGE, target + " must be a file in a directory that exists");
+        }
+        if (isLocal && !streams.isEmpty() && !skipsErased) {
+            throw new CommandFailure(ExitStatus.USAGE, "with --local, a learner does not tell whether a value of "
+                    + streams + " is erased; add --skip-erased, or leave out --stream");
         }
         // A bar would be drawn into the lines, if those go to the terminal too.
         boolean isTerminal = Progress.isTerminal()
@@ -148,6 +157,14 @@ public final class ExportCommand extends Subcommand {
             throw e;
         }
         lines.finish();
+        if (!skipsErased && (lines.erased() > 0 || end.hasOmittedErased())) {
+            // An import at the other end of a pipe does not see the exit status, but refuses an input with this line.
+            out.write("this export has failed, because it lacks erased values\n".getBytes(StandardCharsets.UTF_8));
+            throw new CommandFailure(ExitStatus.GONE, "the export would lack erased values of "
+                    + (streams.isEmpty() ? lines.erasedStreams() + " and perhaps other streams" : streams)
+                    + ", and a log that imports it would take those streams for whole. '--skip-erased' exports what is"
+                    + " left");
+        }
         List<String> summary = new ArrayList<>();
         summary.add("exported " + ProgressBar.count(lines.written()) + "; '--from " + end.next()
                 + "' exports what follows");

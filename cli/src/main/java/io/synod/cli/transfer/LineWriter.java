@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -45,6 +46,7 @@ final class LineWriter implements LogFeed.Consumer {
     private @Nullable Origin heldOrigin;
     private long written;
     private long erased;
+    private List<String> erasedStreams = List.of();
     private long ofObjects;
 
     LineWriter(OutputStream out, Listener listener) {
@@ -72,6 +74,7 @@ final class LineWriter implements LogFeed.Consumer {
     public void labeled(long instance, int index, LabeledValue value) {
         if (value.isErased()) {
             erased++;
+            erasedStreams = value.labels().streams();
         } else {
             take(value.labels(), value.value());
         }
@@ -143,6 +146,11 @@ final class LineWriter implements LogFeed.Consumer {
     /** Returns how many erased values were left out. */
     long erased() {
         return erased;
+    }
+
+    /** Returns the streams of the last erased value. */
+    List<String> erasedStreams() {
+        return erasedStreams;
     }
 
     /** Returns how many values of replicated objects and locks were left out. */

@@ -42,8 +42,10 @@ import org.springframework.util.FileSystemUtils;
 class CommandsByUrlIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
+    private static final int USAGE = 2;
     private static final int REFUSED = 3;
     private static final int UNREACHABLE = 5;
+    private static final int GONE = 6;
 
     private ProcessCluster cluster;
     private Path home;
@@ -149,7 +151,13 @@ class CommandsByUrlIT {
         }
         assertThat(out("export -s another")).isEmpty();
         assertThat(pipe(again, "import --in-doubt skip").requireOk().err()).contains("has 1 of the input's 2");
-        assertThat(out("export -s dump")).isEmpty();
+        for (String line : List.of("export -s dump", "export --from earliest", "export --local")) {
+            Synod.Result export = run(line);
+            assertFails(export, GONE, "--skip-erased");
+            assertThat(pipe(export.out(), "import --dry-run").exit()).as("a piped import").isEqualTo(REFUSED);
+        }
+        assertFails(run("export --local -s dump"), USAGE, "--skip-erased");
+        assertThat(out("export --skip-erased -s dump")).isEmpty();
     }
 
     @Test

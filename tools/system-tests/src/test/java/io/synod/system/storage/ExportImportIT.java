@@ -54,7 +54,7 @@ class ExportImportIT {
             source.synod().run("submit", "plain").requireOk();
             source.synod().run("submit", "--stream", "user-17", "secret").requireOk();
             source.synod().run("erase", "user-17", "--yes").requireOk();
-            assertThat(source.synod().run(LONG, "export", exported).requireOk().err())
+            assertThat(source.synod().run(LONG, "export", "--skip-erased", exported).requireOk().err())
                     .contains("exported 1,000,001 values", "erased: 1 value");
         }
         assertThat(Files.mismatch(made, Path.of(exported))).as("the first difference").isEqualTo(Files.size(made));
