@@ -115,11 +115,7 @@ final class BoxOffice {
 
     /** Returns all that a guest has booked and cancelled, the oldest first. */
     List<Event> eventsOf(String guest) {
-        History<Event> history = log.stream(Streams.guest(guest)).read();
-        if (!history.isComplete()) {
-            throw new IllegalStateException("the log has dropped events; its retention must be unlimited");
-        }
-        return history.values();
+        return log.stream(Streams.guest(guest)).read().values();
     }
 
     private static Seat seatIn(History<Event> history, String stream) {

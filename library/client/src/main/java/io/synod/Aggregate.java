@@ -50,8 +50,9 @@ public final class Aggregate<S, T> {
     }
 
     /**
-     * Returns an aggregate whose streams begin with another state if any of their events is erased. Erased events are
-     * left out in either case.
+     * Returns an aggregate whose streams begin with another state if any of their events is erased. The events that
+     * are left are folded onto that state. Without this call, the commands and reads of such a stream throw
+     * {@link LogGoneException}. Give the initial state if the events that are left suffice.
      */
     public Aggregate<S, T> ifErasedFrom(Supplier<? extends S> initial) {
         return new Aggregate<>(log, new Fold<>(fold.initial(), initial, fold.evolve(), fold.copy(), fold.codec()));
@@ -98,8 +99,9 @@ public final class Aggregate<S, T> {
      *
      * @param stream the name of one stream
      * @param decide returns the append, or {@link Append#empty}. A value without a stream goes to this stream, and
-     *     any other value only to its own. A warning is logged if this stream gets no value
+     *     any other value only to its own.
      * @return the position of the command's first value; empty if it writes nothing
+     * @throws LogGoneException also if an event of the stream is erased, unless {@link #ifErasedFrom} was given
      * @throws IllegalArgumentException also if the state cannot be {@linkplain #copiedBy copied}
      */
     public Optional<Position> update(String stream, Function<? super S, Append<? extends T>> decide) {
@@ -114,7 +116,7 @@ public final class Aggregate<S, T> {
      * @param key identifies the request, with 1 to 64 characters of printable ASCII without spaces; null for none
      * @throws RepeatedCommandException if the call is a repeat, and the first call's events are erased
      * @throws RefusedException also if something other than a call on this stream has used the key
-     * @throws IllegalArgumentException also if the append has a key of its own, or no value for this stream
+     * @throws IllegalArgumentException also if the append has moves and no value
      */
     public Optional<Position> update(String stream, @Nullable String key,
             Function<? super S, Append<? extends T>> decide) {
@@ -124,8 +126,6 @@ public final class Aggregate<S, T> {
     /**
      * Works as {@link #update(String, Function)} does, and returns the result of the decision that has counted. The
      * result must hold no part of the state that the fold changes, unless the aggregate copies its states.
-     *
-     * @throws RepeatedCommandException if the append repeats a key of its own, and the first result cannot be found
      */
     public <R> R decide(String stream, Function<? super S, Decision<R, T>> decide) {
         return decide(stream, null, decide);
@@ -144,6 +144,9 @@ public final class Aggregate<S, T> {
      * Returns a stream's state, with every event that any process appended before this call. The caller owns that
      * state. So the next call folds the whole stream again, unless the state is immutable or the aggregate copies it.
      * {@link #decide(String, Function)} answers a question about a state without that cost.
+     *
+     * @throws LogGoneException if retention may have dropped events of the stream, or if an event is erased and
+     *     {@link #ifErasedFrom} was not given
      */
     public S read(String stream) {
         return call(stream, null).read();

@@ -2,9 +2,9 @@ package io.synod;
 
 import io.synod.internal.Failure;
 import io.synod.internal.aggregate.AggregateMachine;
+import io.synod.internal.aggregate.KeptState;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.UpdateQueue;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.ProtocolLimits;
@@ -49,8 +49,6 @@ final class AggregateCall<S, T> {
     private Append<? extends T> decided = Append.empty();
     private @Nullable Throwable thrown;
     private Tracing.@Nullable Span span;
-    /** Where the state ends on which the last append was sent. */
-    private @Nullable Position since;
     private boolean isRepeat;
 
     AggregateCall(Aggregate<S, T> aggregate, String stream, @Nullable CallKey key, Aggregate.Shared<S, T> shared,
@@ -85,60 +83,7 @@ final class AggregateCall<S, T> {
         if (key != null && isRepeat) {
             throw new RepeatedCommandException(key.text, at);
         }
-        Decision<R, T> made = Objects.requireNonNull(last.get());
-        return (at == null || made.append().key == null ? made : writtenAt(at, made, decide)).result();
-    }
-
-    /**
-     * Returns the decision that was written under a key of its own. The log acknowledges a repeat as it does a first
-     * append, so the last decision counts only if its state ends at that position. Otherwise the function gets the
-     * state that the first call had, and must decide the same events. After an erasure that state is in doubt, so the
-     * result must be the same too.
-     */
-    private <R> Decision<R, T> writtenAt(Position at, Decision<R, T> last, Function<? super S, Decision<R, T>> decide) {
-        Fold.Run<S, T> before;
-        boolean hasErased;
-        try {
-            if (followsState(at.place())) {
-                return last;
-            }
-            before = new Fold.Run<>(aggregate.fold, streams.getFirst(), null, at.place());
-            hasErased = before.read(log.pages(streams), null).hasOmittedErased();
-        } catch (InterruptedException | Failure e) {
-            if (e instanceof InterruptedException) {
-                Thread.currentThread().interrupt();
-            }
-            throw new UnknownOutcomeException("the append is at " + at + ", but its result is not known: " + e);
-        }
-        var repeated = new RepeatedCommandException(Objects.requireNonNull(decided.key), at);
-        try {
-            Decision<R, T> first = decide.apply(aggregate.fold.handOut(before.state()));
-            if (Objects.equals(first.append().key, decided.key) && bytesOf(first.append()).equals(bytesOf(decided))
-                    && (!hasErased || Objects.equals(first.result(), last.result()))) {
-                if (hasErased) {
-                    System.getLogger(Aggregate.class.getName()).log(System.Logger.Level.WARNING, "The first result of"
-                            + " a repeated command may have rested on erased events; give the key to the call");
-                }
-                return first;
-            }
-        } catch (Exception | AssertionError e) {
-            repeated.addSuppressed(e);
-        }
-        throw repeated;
-    }
-
-    private boolean followsState(LogPosition at) throws InterruptedException {
-        Position from = Objects.requireNonNull(since);
-        if (!from.place().isBefore(at)) {
-            return from.place().equals(at);
-        }
-        Entries later = new Entries(null, false);
-        return !log.pages(streams).readAfter(from.logId(), from.place(), false, null, later).hasOmittedErased()
-                && later.all().stream().noneMatch(entry -> entry.position().place().isBefore(at));
-    }
-
-    private List<Bytes> bytesOf(Append<? extends T> append) {
-        return log.valuesOf(append).stream().map(AtomicAppend.Value::bytes).toList();
+        return Objects.requireNonNull(last.get()).result();
     }
 
     Optional<Position> update(Function<? super S, Append<? extends T>> decide) {
@@ -229,7 +174,7 @@ final class AggregateCall<S, T> {
         boolean resumes = left != null && left.step().serves(step);
         Aggregate.Unfinished<S, T> read = left != null && resumes ? left
                 : new Aggregate.Unfinished<>(step,
-                        new Fold.Run<>(aggregate.fold, streams.getFirst(), step.after(), null));
+                        new Fold.Run<>(aggregate.fold, streams.getFirst(), step.after()));
         boolean continues = resumes || step.after() != null;
         ReadResult end;
         try {
@@ -239,7 +184,7 @@ final class AggregateCall<S, T> {
             end = read.run().read(log.pages(streams), read.step().isLinearizable() ? null : log.updates().seen().end());
         } catch (Failure.LogGone e) {
             if (!continues && step.isLinearizable()) {
-                throw e;
+                throw ((LogGoneException) SynodException.of(e)).suggesting("LogStream.updateRetained");
             }
             command.confirmFirst();
             tell(machine::forget);
@@ -256,17 +201,34 @@ final class AggregateCall<S, T> {
         if (read.run().hasFailed() && !read.step().isLinearizable()) {
             command.confirmFirst();
             tell(machine::forget);
-        } else if (continues && end.mayPassErasure()) {
+        } else if ((continues && end.mayPassErasure()) || isLossNew(read.step().after(), end)) {
             tell(machine::forget);
+        } else if (read.run().hasFailed() && isRefused(end.hasOmittedErased())) {
+            // The fold may have failed only because it has missed an event.
+            throw erased();
         } else {
             S state = read.run().state();
             tell(now -> machine.onRead(read.step(), state, read.run().keys, end, now));
         }
     }
 
+    /** A read hides a value whose erasure comes during the read, although the erasure lies beyond the read's end. */
+    private static boolean isLossNew(@Nullable KeptState<?> continued, ReadResult end) {
+        return continued != null && end.hasOmittedErased() && !continued.read().hasErased();
+    }
+
+    private boolean isRefused(boolean hasErased) {
+        return hasErased && aggregate.fold.ifErased() == null;
+    }
+
+    private LogGoneException erased() {
+        return new LogGoneException("an event of " + streams + " is erased, so its state may be wrong, and nothing is"
+                + " written. Say by Aggregate.ifErasedFrom with which state such a stream begins");
+    }
+
     /** If the fold throws, the read that follows meets the same failure, and reports it. */
     private void fold(AggregateMachine.Fold<S> own) {
-        Fold.Run<S, T> run = new Fold.Run<>(aggregate.fold, streams.getFirst(), own.after(), null);
+        Fold.Run<S, T> run = new Fold.Run<>(aggregate.fold, streams.getFirst(), own.after());
         run.fold(own.after().log(), own.first(), own.append());
         tell(run.hasFailed() ? machine::forget : now -> machine.onFolded(own, run.state(), run.keys, now));
     }
@@ -278,8 +240,11 @@ final class AggregateCall<S, T> {
         AtomicAppend encoded = null;
         thrown = null;
         try {
+            if (isRefused(command.hasErased())) {
+                throw erased();
+            }
             decided = Objects.requireNonNull(decide.apply(own),
-                    "the function of an update has returned null; Append.empty() writes nothing").otherwiseTo(streams);
+                    "the function of an update has returned null; Append.empty() writes nothing").decidedOn(streams);
             if (!decided.values.isEmpty() || !decided.moves.isEmpty()) {
                 decided = key == null ? decided : key.mark(decided, streams);
                 List<AtomicAppend.Value> values = log.valuesOf(decided);
@@ -319,7 +284,6 @@ final class AggregateCall<S, T> {
             throw new IllegalArgumentException("a command has " + decided.conditions.size()
                     + " conditions beside that of its stream; must have fewer than " + StreamLimits.CONDITIONS_MAX);
         }
-        log.updates().strays().check(streams, decided);
         AtomicAppend append = Log.atomic(decided, values);
         span = span == null ? log.traced().start(decided) : span;
         TraceContext trace = span == null || command.isAlone() ? null : log.traceOf(span, decided);
@@ -328,7 +292,7 @@ final class AggregateCall<S, T> {
 
     private void send(AggregateMachine.Send<S> send) {
         LogPosition next = send.basis().next();
-        since = Position.of(send.basis().log(), next.instance(), next.index());
+        Position since = Position.of(send.basis().log(), next.instance(), next.index());
         log.send(decided.ifUnchanged(streams.getFirst(), since), send.append(), outcome -> {
             log.updates().seen().note(outcome);
             tell(now -> machine.onOutcome(command, outcome, now));
@@ -341,8 +305,12 @@ final class AggregateCall<S, T> {
             log.complete(position, outcome);
             thrown = position.isCompletedExceptionally() ? position.exceptionNow() : null;
             thrown = thrown == null || key == null ? thrown : key.explain(thrown, command.hasErased());
-        } else if (key != null && command.hasErased()) {
-            key.requireUnused(log, command.basis().log(), command.basis().next(), streams);
+        } else if (command.hasErased()) {
+            if (key != null) {
+                key.requireUnused(log, command.basis().log(), command.basis().next(), streams);
+            }
+            // The function does not run again if the read that found the erasure has given the same state.
+            thrown = isRefused(true) ? erased() : thrown;
         }
         if (thrown != null) {
             Update.<RuntimeException>rethrow(thrown);

@@ -23,6 +23,10 @@ public final class Append<T> {
 
     record Value<T>(T value, Labels labels) {
 
+        boolean hasStream() {
+            return !labels.streams().isEmpty();
+        }
+
         Value<T> in(List<String> streams) {
             return new Value<>(value, new Labels(joined(labels.streams(), streams), labels.headers()));
         }
@@ -94,7 +98,8 @@ public final class Append<T> {
 
     /**
      * Assigns only the most recently added value to streams; {@link #allTo} assigns all values. A value can belong to
-     * at most 8 streams.
+     * at most 8 streams. Either all values of an append have a stream, or none has. In an update or a command, a value
+     * without a stream goes to the streams that were read.
      *
      * @param streams the names of the streams. Each name has 1 to 255 bytes of UTF-8, has no control characters, and
      *     does not end in an asterisk
@@ -104,11 +109,36 @@ public final class Append<T> {
         return with(last(), values.getLast().in(List.of(streams)));
     }
 
-    /** Assigns the values that have no stream yet to streams. */
-    Append<T> otherwiseTo(List<String> streams) {
-        return new Append<>(
-                values.stream().map(value -> value.labels.streams().isEmpty() ? value.in(streams) : value).toList(),
-                conditions, moves, key, streamsOfAll, tracing);
+    /**
+     * Returns what a decision on streams writes: this append, with the values that have no stream in those streams.
+     *
+     * @throws IllegalArgumentException if this append has a key, or has values and none for those streams
+     */
+    Append<T> decidedOn(List<String> streams) {
+        if (key != null) {
+            throw new IllegalArgumentException("the decision on " + streams + " has an idempotency key of its own, but"
+                    + " a repeat may decide otherwise; give the key to the call of update or decide, not to withKey");
+        }
+        Append<T> placed = new Append<>(
+                values.stream().map(value -> value.hasStream() ? value : value.in(streams)).toList(),
+                conditions, moves, null, streamsOfAll, tracing);
+        if (!values.isEmpty() && placed.indexIn(streams) < 0) {
+            throw new IllegalArgumentException("the decision on " + streams + " writes only to other streams, so the"
+                    + " next decision would not see it; name a stream that was read in Append.to as well, or use"
+                    + " Log.append with ifUnchanged if those streams only have to be unchanged");
+        }
+        return placed;
+    }
+
+    /** Refuses a mix of values with and without streams, which is what {@link #to} in place of {@link #allTo} gives. */
+    void requireStreamsForAllOrNone() {
+        for (int i = 1; i < values.size(); i++) {
+            if (values.get(i).hasStream() != values.getFirst().hasStream()) {
+                throw new IllegalArgumentException("value " + (values.get(i).hasStream() ? 1 : i + 1) + " of the append"
+                        + " has no stream, and another value has one; Append.to applies only to the value that was"
+                        + " added last, so use allTo, or give each value its stream");
+            }
+        }
     }
 
     /**
@@ -155,23 +185,18 @@ public final class Append<T> {
      * Adds the condition that no value has been appended to the history's streams since they were read. The read must
      * have named each stream in full, and not by a prefix such as {@code booking-*}.
      *
-     * <p>The condition also holds if the history {@linkplain History#isComplete lacks values} that retention has
-     * dropped, so that the decision may be wrong. This method then logs a warning, at most once a minute. Prefer
-     * {@link LogStream#update}, which refuses such a history.
+     * @throws LogGoneException if the history {@linkplain History#hasErased has an erased value} and you have not asked
+     *     it that. Also if it {@linkplain History#isComplete is not complete}, unless you have asked it that or it
+     *     comes from {@link LogStream#readRetained}
      */
     public Append<T> ifUnchanged(History<?> history) {
         if (history.streams().isEmpty()) {
             throw new IllegalArgumentException(
                     "a condition needs named streams, but this history was read from the whole log");
         }
-        if (!history.isComplete()) {
-            CutHistoryWarning.SHARED.warn(history, System.nanoTime());
+        if (history.hasOverlookedLoss()) {
+            throw history.refusal();
         }
-        return guardedBy(history);
-    }
-
-    /** Adds the condition that the history's streams are unchanged. */
-    Append<T> guardedBy(History<?> history) {
         Append<T> append = this;
         for (String stream : history.streams()) {
             append = append.ifUnchanged(stream, history.next());
@@ -209,8 +234,9 @@ public final class Append<T> {
 
     /**
      * Gives the append an idempotency key, which works as in {@link Log#append(Object, String)}. If you repeat an
-     * append that has succeeded, the repeat returns the original position, even if the conditions no longer hold. In an
-     * update or a command, give the key to the call instead, since the function may decide otherwise on a repeat.
+     * append that has succeeded, the repeat returns the original position, even if the conditions no longer hold. An
+     * update or a command refuses an append with a key, since its function may decide otherwise on a repeat. Give the
+     * key to that call instead.
      */
     public Append<T> withKey(String idempotencyKey) {
         return new Append<>(values, conditions, moves, idempotencyKey, streamsOfAll, tracing);

@@ -51,9 +51,8 @@ final class CallKey {
     /** Returns the append under this key, with the header by which a read of the streams finds it. */
     <T> Append<T> mark(Append<T> append, List<String> streams) {
         int index = append.indexIn(streams);
-        if (append.key != null || index < 0) {
-            throw new IllegalArgumentException(
-                    "the append of a call with a key must have a value for " + streams + ", and no key of its own");
+        if (index < 0) {
+            throw new IllegalArgumentException("the append of a call with a key must have a value for " + streams);
         }
         return append.header(index, WrittenKeys.HEADER, WrittenKeys.header(text, index, nonce)).withKey(text);
     }

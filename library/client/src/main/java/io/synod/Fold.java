@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the states of an {@link Aggregate} follow from events.
  *
- * @param ifErased null if a stream with erased events begins as any other
+ * @param ifErased null if a stream with erased events is refused
  * @param copy null if states are folded in place
  */
 record Fold<S, T>(Supplier<? extends S> initial, @Nullable Supplier<? extends S> ifErased,
@@ -58,7 +58,6 @@ record Fold<S, T>(Supplier<? extends S> initial, @Nullable Supplier<? extends S>
         private final Fold<S, T> fold;
         private final String stream;
         private final @Nullable KeptState<S> after;
-        private final @Nullable LogPosition until;
         private S state;
         private boolean beganErased;
         private boolean hasEvents;
@@ -68,15 +67,11 @@ record Fold<S, T>(Supplier<? extends S> initial, @Nullable Supplier<? extends S>
         private String log = "";
         private long millis;
 
-        /**
-         * @param after the state that is continued; null to begin with the initial one
-         * @param until only the events before this position are folded; null for all
-         */
-        Run(Fold<S, T> fold, String stream, @Nullable KeptState<S> after, @Nullable LogPosition until) {
+        /** @param after the state that is continued; null to begin with the initial one */
+        Run(Fold<S, T> fold, String stream, @Nullable KeptState<S> after) {
             this.fold = fold;
             this.stream = stream;
             this.after = after;
-            this.until = until;
             this.state = after == null ? Objects.requireNonNull(fold.initial.get(), NO_STATE) : after.state();
         }
 
@@ -127,7 +122,7 @@ record Fold<S, T>(Supplier<? extends S> initial, @Nullable Supplier<? extends S>
         @Override
         public void labeled(long instance, int index, LabeledValue value) {
             LogPosition at = new LogPosition(instance, index);
-            if (failure != null || (until != null && !at.isBefore(until))) {
+            if (failure != null) {
                 return;
             }
             try {

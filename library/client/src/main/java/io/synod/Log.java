@@ -145,7 +145,8 @@ public final class Log<T> {
      *     and with a {@link LogGoneException} if a position is no longer retained or belongs to a different log. It
      *     fails with a plain {@link SynodException} if a position lies beyond the end of the log. The future can also
      *     fail in the ways that {@link #append(Object)} describes
-     * @throws IllegalArgumentException if the append exceeds a limit, which the message names
+     * @throws IllegalArgumentException if the append exceeds a limit, which the message names, or if some of its values
+     *     have a stream and others have none
      */
     public CompletableFuture<Position> append(Append<? extends T> append) {
         return append(append, AtomicAppend.NO_MARK);
@@ -191,6 +192,7 @@ public final class Log<T> {
 
     List<AtomicAppend.Value> valuesOf(Append<? extends T> append) {
         var unused = append.key == null ? "" : checked(append.key);
+        append.requireStreamsForAllOrNone();
         if (!append.values.isEmpty()) {
             AppendWatch.onAppend(append.key != null);
         }

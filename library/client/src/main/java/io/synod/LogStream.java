@@ -8,7 +8,6 @@ import io.synod.protocol.LogId;
 import io.synod.read.LogEnd;
 import io.synod.read.ReadStart;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,15 +50,31 @@ public final class LogStream<T> {
     }
 
     /**
-     * Reads all retained values of the streams. The result includes every value that any process appended before this
-     * call.
+     * Reads all values of the streams. The result includes every value that any process appended before this call.
+     * Erased values are left out, which {@link History#hasErased} tells.
      *
-     * @throws LogGoneException if retention has dropped values during this call, before the call had read them. Another
-     *     call begins at the values that are retained then
+     * @throws LogGoneException if retention may have dropped values of the streams; see {@link #readRetained}
      * @throws SynodException if no learner answers, or the thread is interrupted
      */
     public History<T> read() {
-        return history(null);
+        try {
+            return history(null, true);
+        } catch (LogGoneException e) {
+            throw e.suggesting("readRetained()");
+        }
+    }
+
+    /**
+     * Reads as {@link #read()} does, but accepts a history that retention has cut. {@link History#isComplete} tells
+     * whether values may be missing.
+     *
+     * @throws LogGoneException if retention has dropped values during this call, before the call had read them. Another
+     *     call begins at the values that are retained then
+     */
+    public History<T> readRetained() {
+        History<T> history = history(null, false);
+        history.acceptCut();
+        return history;
     }
 
     /**
@@ -68,7 +83,7 @@ public final class LogStream<T> {
      * @throws LogGoneException if that position is not retained
      */
     public History<T> read(Position from) {
-        return history(Objects.requireNonNull(from, "from"));
+        return history(Objects.requireNonNull(from, "from"), false);
     }
 
     /** Reads as {@link LogPages} does, from a position or else from the earliest value. */
@@ -86,19 +101,15 @@ public final class LogStream<T> {
         return read(from, false, null, new Entries(new TimeGate(Long.MAX_VALUE), false)).hasOmittedErased();
     }
 
-    private History<T> history(@Nullable Position from) {
+    private History<T> history(@Nullable Position from, boolean needsWhole) {
         Entries entries = new Entries(null, log.hasErased());
-        ReadResult end = read(from, false, null, entries);
+        ReadResult end = read(from, needsWhole, null, entries);
         return historyOf(entries.all().stream().map(this::decoded).toList(), end, entries.hasMetErased());
     }
 
     History<T> historyOf(List<StreamEntry<T>> decoded, ReadResult end, boolean hasMetErased) {
-        History<T> history = new History<>(names, Collections.unmodifiableList(decoded),
-                Position.of(end.log(), end.next().instance(), end.next().index()), end.isComplete());
-        if (end.hasOmittedErased() || hasMetErased) {
-            ErasureMarks.add(history);
-        }
-        return history;
+        return new History<>(names, decoded, Position.of(end.log(), end.next().instance(), end.next().index()),
+                end.isComplete(), end.hasOmittedErased() || hasMetErased);
     }
 
     /**
@@ -107,7 +118,8 @@ public final class LogStream<T> {
      * effects. The function runs on the calling thread.
      *
      * <pre>{@code
-     * log.stream(seat).update(history -> history.values().isEmpty() ? Append.of("booked") : Append.empty());
+     * log.stream(seat).update(history ->
+     *         history.hasErased() || !history.values().isEmpty() ? Append.empty() : Append.of("booked"));
      * }</pre>
      *
      * <p>A decision counts only on a history with every value that was acknowledged to any client before this call,
@@ -118,13 +130,16 @@ public final class LogStream<T> {
      * an update waits for at most five seconds in all.
      *
      * <p>The function never gets a history from which retention may have dropped values. It does get one from which
-     * values were erased, and should ask {@link History#hasErased} if that matters.
+     * values were erased. What it returns or throws then counts only if it has asked {@link History#hasErased} in that
+     * run, so put that question first.
      *
      * @param decide returns the append, or {@link Append#empty} to write nothing. A value without a stream goes to all
-     *     streams of this view, and any other value only to its own. A warning is logged if this view gets no value
+     *     streams of this view, and any other value only to its own.
      * @return the position of the first value; empty if the function has returned an append without values and moves
-     * @throws IllegalArgumentException if this view has a prefix or the whole log, or if the append exceeds a limit
-     * @throws LogGoneException if retention may have dropped values of the streams; see {@link #updateRetained}
+     * @throws IllegalArgumentException if this view has a prefix or the whole log, or if the append exceeds a limit,
+     *     has an idempotency key, or has values and none for a stream of this view
+     * @throws LogGoneException if retention may have dropped values of the streams, or if a value is erased and the
+     *     function has not asked about that; see {@link #updateRetained}
      * @throws ConflictException if conflicts go on for 30 seconds, or if only conditions on something else fail
      * @throws UnknownOutcomeException if the append may be in the log. After any other exception, it is not
      * @throws SynodException also if no learner answers, or the thread is interrupted
@@ -147,15 +162,16 @@ public final class LogStream<T> {
      * Works as {@link #update(Function)} does, with the history from a position on. Use it if you have stored the state
      * of the streams at that position.
      *
-     * @throws LogGoneException if that position is not retained
+     * @throws LogGoneException if that position is not retained, or if a later value is erased and the function has not
+     *     asked about that
      */
     public Optional<Position> update(Position from, Function<? super History<T>, Append<? extends T>> decide) {
         return new Update<>(log, this, names, Objects.requireNonNull(from, "from"), false, null).run(decide);
     }
 
     /**
-     * Works as {@link #update(Function)} does, but also with a history that retention has cut. Use it if the decision
-     * needs only the newest values, or asks {@link History#isComplete} itself.
+     * Works as {@link #update(Function)} does, but decides on what retention and erasures have left. Use it if the
+     * decision needs none of the lost values, or asks {@link History#isComplete} and {@link History#hasErased} itself.
      */
     public Optional<Position> updateRetained(Function<? super History<T>, Append<? extends T>> decide) {
         return new Update<>(log, this, names, null, false, null).run(decide);

@@ -26,12 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class Update<T> {
 
     /** What the updates of one {@link Synod} share. */
-    record Shared(SeenLog seen, ValueCopies copies, StrayUpdateWarning strays,
+    record Shared(SeenLog seen, ValueCopies copies,
             UpdateQueue<UpdateMachine.Known<StreamEntry<byte[]>>> queue) {
 
         Shared() {
-            this(new SeenLog(), new ValueCopies(), new StrayUpdateWarning(),
-                    new UpdateQueue<>(Duration.ofSeconds(1), Duration.ofSeconds(5)));
+            this(new SeenLog(), new ValueCopies(), new UpdateQueue<>(Duration.ofSeconds(1), Duration.ofSeconds(5)));
         }
     }
 
@@ -113,7 +112,7 @@ final class Update<T> {
                     : view.readAfter(after, needsWhole, seen, entries);
             return machine.onRead(List.copyOf(entries.all()), end);
         } catch (LogGoneException e) {
-            failure = e;
+            failure = needsWhole ? e.suggesting("updateRetained") : e;
             return machine.onReadGone();
         } catch (SynodException e) {
             if (failure != null) {
@@ -140,8 +139,8 @@ final class Update<T> {
             decide(decide, known);
         }
         failure = thrown;
-        // A used key is judged before the guard (rule T4), and an append with a move has no room for one.
-        boolean takesMark = decided.moves.isEmpty() && (key != null || decided.key == null);
+        // An append with a move has no room for a guard.
+        boolean takesMark = decided.moves.isEmpty();
         CompletableFuture<Position> outcome = null;
         try {
             if (guarded != null && (takesMark || machine.isConfirmed())) {
@@ -176,19 +175,34 @@ final class Update<T> {
             UpdateMachine.Known<StreamEntry<byte[]>> known) {
         thrown = null;
         guarded = null;
+        History<T> history = null;
         try {
-            History<T> history = view.historyOf(decoded(known.entries()), known.end(), false);
+            history = view.historyOf(decoded(known.entries()), known.end(), false);
+            if (acceptsLosses()) {
+                history.acceptCut();
+                history.acceptErasure();
+            }
             decided = Objects.requireNonNull(decide.apply(history),
-                    "the function of an update has returned null; Append.empty() writes nothing");
+                    "the function of an update has returned null; Append.empty() writes nothing").decidedOn(streams);
             if (!decided.values.isEmpty() || !decided.moves.isEmpty()) {
-                Append<? extends T> append = decided.otherwiseTo(streams);
-                append = key == null ? append : key.mark(append, streams);
-                log.updates().strays().check(streams, append);
-                guarded = append.guardedBy(history);
+                guarded = (key == null ? decided : key.mark(decided, streams)).ifUnchanged(history);
             }
         } catch (Exception | AssertionError e) {
             thrown = e;
         }
+        // A refusal or an exception of the function may rest on the loss just as an append may.
+        if (history != null && history.hasOverlookedLoss() && !(thrown instanceof LogGoneException)) {
+            LogGoneException refusal = history.refusal();
+            if (thrown != null) {
+                refusal.addSuppressed(thrown);
+            }
+            thrown = refusal;
+        }
+    }
+
+    /** Returns whether this is a call of {@link LogStream#updateRetained}. */
+    private boolean acceptsLosses() {
+        return !needsWhole && from == null;
     }
 
     /** Decodes what is new, and what the last attempt may have changed. A codec may hand out the bytes themselves. */

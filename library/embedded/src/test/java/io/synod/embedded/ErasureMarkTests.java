@@ -77,8 +77,9 @@ class ErasureMarkTests {
     @ValueSource(ints = {6, 7})
     void noDecisionThatCountsRestsOnAnErasedValue(int level) {
         Log<String> log = start(level);
-        for (Aggregate<String, String> texts : List.of(log.aggregate("", this::fold),
+        for (Aggregate<String, String> strict : List.of(log.aggregate("", this::fold),
                 log.aggregateFrom(() -> "", (state, event) -> fold(state, event.value())))) {
+            Aggregate<String, String> texts = strict.ifErasedFrom(() -> "");
             for (String kind : List.of("plain", "keyed", "declining")) {
                 String stream = kind + folded.get();
                 var _ = texts.update(stream, _ -> Append.of("secret").to(stream, "user"));
@@ -101,7 +102,8 @@ class ErasureMarkTests {
     @Test
     void onlyTheStreamsThatHaveLostAValueAreFoldedAgain() {
         Log<String> log = start(7);
-        Aggregate<String, String> texts = log.aggregateFrom(() -> "", (state, event) -> fold(state, event.value()));
+        Aggregate<String, String> texts =
+                log.aggregateFrom(() -> "", (state, event) -> fold(state, event.value())).ifErasedFrom(() -> "");
         log.append(Append.of("a").to("account").and("b").to("account").and("c").to("shared", "user")).join();
         assertThat(texts.read("account") + texts.read("shared")).isEqualTo("abc");
         var _ = other().erase("user");
@@ -114,7 +116,7 @@ class ErasureMarkTests {
 
     @Test
     void aRefusedCommandLeavesNoErasedValueInAFile() throws Exception {
-        Aggregate<String, String> texts = start(7).aggregate("", this::fold);
+        Aggregate<String, String> texts = start(7).aggregate("", this::fold).ifErasedFrom(() -> "");
         var _ = texts.update("user", _ -> Append.of("Elm Street 13"));
         assertThat(filesWith("Elm Street")).isNotEmpty();
         other().erase("user").awaitCompletion(Duration.ofSeconds(30));
@@ -144,7 +146,7 @@ class ErasureMarkTests {
     @Test
     void noReaderAndNoLimitNoticesTheMark() throws Exception {
         Log<String> log = start(7);
-        Aggregate<String, String> texts = log.aggregate("", this::fold);
+        Aggregate<String, String> texts = log.aggregate("", this::fold).ifErasedFrom(() -> "");
         Position at = texts.update("user", _ -> Append.of("secret")).orElseThrow();
         assertThat(get("/api/consumers")).contains("\"consumers\":[]");
         assertThat(log.stream().read().values()).containsExactly("asks for a mark", "secret");

@@ -13,7 +13,6 @@ import io.synod.RefusedException;
 import io.synod.RepeatedCommandException;
 import io.synod.Synod;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -60,9 +59,13 @@ class RepeatedCommandTests {
     /** Each call is that of another process. The name of the test's stream is also the key. */
     private Optional<Position> update(Form form, Supplier<Append<String>> decide) {
         return switch (form) {
-            case IN_PLACE -> log.aggregateFrom(() -> 0, (count, _) -> count).update(stream, stream, _ -> decide.get());
+            case IN_PLACE -> log.aggregateFrom(() -> 0, (count, _) -> count).ifErasedFrom(() -> 0)
+                    .update(stream, stream, _ -> decide.get());
             case COPYING -> counts().update(stream, stream, _ -> decide.get());
-            case STREAM -> log.stream(stream).update(stream, _ -> decide.get());
+            case STREAM -> log.stream(stream).update(stream, history -> {
+                var _ = history.hasErased();
+                return decide.get();
+            });
         };
     }
 
@@ -122,38 +125,5 @@ class RepeatedCommandTests {
                 .isInstanceOf(IllegalArgumentException.class);
         log.append("elsewhere", stream).join();
         assertThatThrownBy(() -> update(Form.IN_PLACE, () -> Append.of("a"))).isInstanceOf(RefusedException.class);
-    }
-
-    private Decision<Integer, String> seat(int sold, String guest) {
-        return Decision.of(sold + 1, Append.of(guest).withKey(guest + stream));
-    }
-
-    private int book(String guest) {
-        return counts().decide(stream, sold -> seat(sold, guest));
-    }
-
-    @Test
-    void aKeyInsideTheDecisionGivesTheFirstResult() {
-        assertThat(List.of(book("ann"), book("ann"), book("bob"), book("ann"))).containsExactly(1, 1, 2, 1);
-        Optional<Position> first = Optional.of(log.stream(stream).read().entries().getLast().position());
-
-        assertRepeats(first, () -> counts().decide(stream, sold -> seat(sold, sold == 2 ? "bob" : "eve")));
-        var _ = log.erase(stream);
-        assertThat(book("cy")).isOne();
-        assertRepeats(first, () -> book("bob"));
-        String fixed = counts().decide(stream, sold -> Decision.of("booked", seat(sold, "bob").append()));
-        assertThat(fixed).isEqualTo("booked");
-    }
-
-    @Test
-    void aKeyInsideTheDecisionGivesTheResultOfATwinThatHasOvertakenIt() {
-        int seat = counts().decide(stream, sold -> {
-            if (sold == 0) {
-                assertThat(List.of(book("bob"), book("ann"))).containsExactly(1, 2);
-            }
-            return seat(sold, "ann");
-        });
-
-        assertThat(seat).isEqualTo(2);
     }
 }

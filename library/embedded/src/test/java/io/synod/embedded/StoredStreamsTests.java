@@ -120,7 +120,7 @@ class StoredStreamsTests {
             });
 
             Log<String> late = members.start(2, settings).log(Codec.TEXT);
-            History<String> rest = log.stream("seat").read();
+            History<String> rest = log.stream("seat").readRetained();
             assertThat(rest.isComplete()).isFalse();
             assertThat(rest.values()).isEmpty();
             assertThat(members.call(0, "/api/values?stream=seat", null, "Accept", "application/x-ndjson").headers()

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.synod.Append;
 import io.synod.Codec;
 import io.synod.ConflictException;
-import io.synod.History;
 import io.synod.Log;
 import io.synod.LogReader;
 import io.synod.Position;
@@ -48,29 +47,6 @@ class TrueAnswersTests {
             log.append(Append.<String>empty().moving("mail", null, unknown)).join();
             assertThat(log.consumer("mail").position()).isEqualTo(first);
         }
-    }
-
-    @Test
-    void aHistoryThatIsMadeOfTheComponentsOfAnotherStillKnowsOfErasures() {
-        try (Synod synod = EmbeddedSynod.open(directory)) {
-            Log<String> log = synod.log(Codec.TEXT);
-            Position first = log.append(Append.of("booked").to("user", "seat")).join();
-            var _ = log.erase("user");
-            History<String> seat = log.stream("seat").read();
-            History<String> free = log.stream("free").read();
-
-            assertThat(copyOf(seat).hasErased()).isTrue();
-            assertThat(new History<>(seat.streams(), seat.entries(), first, true).hasErased()).isTrue();
-            assertThat(free.hasErased() || copyOf(free).hasErased()).isFalse();
-        }
-    }
-
-    /** Has the record pattern that applications have written since the first release. */
-    private static History<String> copyOf(History<String> history) {
-        return switch (history) {
-            case History<String>(var streams, var entries, var next, var isComplete) ->
-                    new History<>(streams, List.copyOf(entries), next, isComplete);
-        };
     }
 
     @Test

@@ -40,7 +40,7 @@ class UpdateTests {
 
     /** The method of {@code docs/build/streams.md}. */
     private static boolean book(Log<String> log, String seat) {
-        return log.stream(seat).update(history -> history.values().contains("booked") || history.hasErased()
+        return log.stream(seat).update(history -> history.hasErased() || history.values().contains("booked")
                 ? Append.empty() : Append.of("booked")).isPresent();
     }
 
@@ -55,7 +55,7 @@ class UpdateTests {
     private static void fillUntilDropped(Log<String> log, String stream) {
         await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(1)).until(() -> {
             log.append(Append.of("x".repeat(1_000_000)).to("clicks")).join();
-            return log.stream(stream).read().values().isEmpty();
+            return log.stream(stream).readRetained().values().isEmpty();
         });
     }
 
@@ -158,8 +158,14 @@ class UpdateTests {
             Log<String> log = synod.log(Codec.TEXT);
             assertThat(book(log, "seat-7")).isTrue();
             fillUntilDropped(log, "seat-7");
-            assertThatThrownBy(() -> book(log, "seat-7")).isInstanceOf(LogGoneException.class);
+            assertThatThrownBy(() -> book(log, "seat-7")).isInstanceOf(LogGoneException.class)
+                    .hasMessageContainingAll("seat-7", "updateRetained");
+            assertThatThrownBy(() -> log.stream("seat-7").read()).isInstanceOf(LogGoneException.class)
+                    .hasMessageContainingAll("seat-7", "readRetained");
+            assertThatThrownBy(() -> log.stream().read()).isInstanceOf(LogGoneException.class);
             assertThat(book(log, "seat-8")).isTrue();
+            assertThat(log.stream("seat-8").read().values()).containsExactly("booked");
+            log.append(Append.of("accepted").ifUnchanged(log.stream("seat-7").readRetained())).join();
         }
         // Without its index, the learner has only the file of the origins.
         Path index = find("stream-index");
@@ -201,8 +207,8 @@ class UpdateTests {
         Files.writeString(find(StoreDirectory.ORIGINS), "nonsense of more than sixteen bytes");
         try (Synod synod = open()) {
             Log<String> log = synod.log(Codec.TEXT);
-            await().until(() -> log.stream("seat-8").read().isComplete());
-            assertThat(log.stream("seat-7").read().isComplete()).isFalse();
+            await().until(() -> log.stream("seat-8").readRetained().isComplete());
+            assertThat(log.stream("seat-7").readRetained().isComplete()).isFalse();
         }
     }
 

@@ -51,6 +51,7 @@ class ErasureTests {
 
             History<String> after = log.stream("user-17").read();
             assertThat(after.entries()).isEmpty();
+            assertThat(after.hasErased()).isTrue();
             assertThat(log.streamsWithPrefix("user-").readLast(5)).isEmpty();
             assertThat(log.withErased().stream("all").read().entries()).map(StreamEntry::value)
                     .containsExactly("kept", "other");

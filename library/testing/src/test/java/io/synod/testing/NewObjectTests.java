@@ -26,7 +26,7 @@ class NewObjectTests {
             log.append(Append.of("x").to("first")).join();
             await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(1)).until(() -> {
                 log.append("x".repeat(1_000_000)).join();
-                return log.stream("first").read().values().isEmpty();
+                return log.stream("first").readRetained().values().isEmpty();
             });
             cluster.kill(2);
 

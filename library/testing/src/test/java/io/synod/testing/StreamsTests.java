@@ -109,7 +109,7 @@ class StreamsTests {
     void allToAssignsEveryValueAndToOnlyTheLast(Synod synod) {
         Log<String> log = synod.log(Codec.TEXT);
         log.append(Append.of("a").to("first").and("b").allTo("all").and("c").to("last")).join();
-        log.append(Append.of("d").and("e").to("last")).join();
+        log.append(Append.of("d").to("other").and("e").to("last")).join();
 
         assertThat(log.stream("all").read().values()).containsExactly("a", "b", "c");
         assertThat(log.stream("first").read().values()).containsExactly("a");

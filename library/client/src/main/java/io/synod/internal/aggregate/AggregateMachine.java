@@ -120,7 +120,7 @@ public final class AggregateMachine<S, C> {
             return Objects.requireNonNull(basis);
         }
 
-        /** Returns whether an erasure may have hidden the command's key, so that only the log can tell a repeat. */
+        /** Returns whether the command's state may lack erased events. Only the log can then tell a repeat. */
         public boolean hasErased() {
             return basis != null && basis.read().hasErased();
         }
@@ -345,7 +345,7 @@ public final class AggregateMachine<S, C> {
         command.takesState = false;
         if (isInPlace && append == null && isConfirmed) {
             command.end = new End<>(null);
-        } else if (isOvertaken(step)) {
+        } else if (isOvertaken(command, step)) {
             command.end = retry(command, null, nowNanos);
         } else if (append != null && !waits) {
             add(command, append, after);
@@ -355,7 +355,11 @@ public final class AggregateMachine<S, C> {
     }
 
     @SuppressWarnings("ReferenceEquality") // a read that finds nothing new keeps the state's object
-    private boolean isOvertaken(Decide<S> step) {
+    private boolean isOvertaken(Command command, Decide<S> step) {
+        // A state such as a small number is the same object also after a load that has found an erasure.
+        if (kept != null && kept.read().hasErased() != command.hasErased()) {
+            return true;
+        }
         Batch last = batches.peekLast();
         return last == null ? kept == null || isStale || unfolded != null || kept.state() != step.state
                 : last.hidesState() || last.state != step.state;

@@ -238,7 +238,8 @@ public record LogPages(Learners learners, List<String> streams) {
         }
         if (demand == Demand.WHOLE && losses.mayHaveDropped()) {
             throw new LearnerException(HttpURLConnection.HTTP_GONE, learner
-                    + ": retention has dropped the log before instance " + first + ", so the streams may lack values");
+                    + ": retention has dropped the log before instance " + first + ", so "
+                    + (streams.isEmpty() ? "a read of the whole log" : streams) + " may lack values");
         }
         return new Page(learner, content, losses);
     }

@@ -111,7 +111,8 @@ public final class UpdateMachine<E> {
     /** Takes what the last {@link Read} has found. */
     public Step onRead(List<E> entries, ReadResult end) {
         Known<E> before = known;
-        boolean isConfirmation = isConfirming && before != null && entries.isEmpty();
+        boolean isConfirmation = isConfirming && before != null && entries.isEmpty()
+                && (before.end.hasOmittedErased() || !end.hasOmittedErased());
         isConfirming = false;
         offersMarks = end.mark() > 0;
         if (before != null && (end.mayPassErasure() || !end.log().equals(before.end.log()))) {

@@ -189,7 +189,8 @@ class ErasureIT {
                 Log<String> log = application.log(Codec.TEXT);
                 for (int round = 0; round < 300; round++) {
                     for (String stream : streams) {
-                        log.append(Append.of((MARKER + stream).repeat(1_000)).to(stream).and("kept " + round)).join();
+                        log.append(Append.of((MARKER + stream).repeat(1_000)).to(stream).and("kept " + round)
+                                .to("kept")).join();
                     }
                 }
             }

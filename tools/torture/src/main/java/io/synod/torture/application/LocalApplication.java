@@ -114,7 +114,7 @@ public final class LocalApplication implements Application, AutoCloseable {
 
     @Override
     public Seen readStreams(Selection streams) throws CallFailure, InterruptedException {
-        History<String> history = guarded(() -> viewOf(streams).read());
+        History<String> history = guarded(() -> viewOf(streams).readRetained());
         return seenOf(history, history.isComplete());
     }
 

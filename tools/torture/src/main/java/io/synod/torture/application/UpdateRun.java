@@ -1,6 +1,7 @@
 package io.synod.torture.application;
 
 import io.synod.Append;
+import io.synod.History;
 import io.synod.LogStream;
 import io.synod.Position;
 import io.synod.torture.application.StreamCalls.Decision;
@@ -43,11 +44,11 @@ final class UpdateRun implements AutoCloseable {
     private @Nullable Outcome run(LogStream<String> streams, Form form, Mark from) {
         try {
             Optional<Position> position = switch (form) {
-                case WHOLE -> streams.update(history -> ask(LocalApplication.seenOf(history, true)));
-                case RETAINED ->
-                        streams.updateRetained(history -> ask(LocalApplication.seenOf(history, history.isComplete())));
+                case WHOLE -> streams.update(history -> ask(history, LocalApplication.seenOf(history, true)));
+                case RETAINED -> streams.updateRetained(
+                        history -> ask(history, LocalApplication.seenOf(history, history.isComplete())));
                 case FROM_POSITION -> streams.update(LocalApplication.positionOf(from),
-                        history -> ask(new StreamCalls.Seen(from, LocalApplication.pageOf(history))));
+                        history -> ask(history, new StreamCalls.Seen(from, LocalApplication.pageOf(history))));
             };
             return position.isPresent() ? endedAs(Decision.APPEND, LocalApplication.acknowledgedAt(position.get()))
                     : endedAs(Decision.NOTHING, null);
@@ -63,7 +64,9 @@ final class UpdateRun implements AutoCloseable {
                 "an update has ended as after the decision " + shown + ", and its last decision was " + last);
     }
 
-    private Append<String> ask(StreamCalls.Seen seen) {
+    private Append<String> ask(History<String> history, StreamCalls.Seen seen) {
+        // The checker knows which values are erased, so the function may decide on what is left.
+        var _ = history.hasErased();
         steps.add(new Step(seen, null));
         try {
             Order order = orders.take();

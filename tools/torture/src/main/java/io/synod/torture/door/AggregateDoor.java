@@ -52,8 +52,7 @@ final class AggregateDoor implements Door {
         List<Decision> both = List.of(Decision.APPEND, User.draw(2) == 0 ? Decision.NOTHING : Decision.THROW);
         for (Decision decision : User.draw(3) == 0 ? both.reversed() : both) {
             Write write = writes.value(User.draw(8) == 0 ? List.of(stream, beat.person()) : List.of(stream));
-            command(host.application(), stream, decision,
-                    User.draw(8) == 0 ? write.withKey(user.name + ":" + Writes.numberOf(write)) : write);
+            command(host.application(), stream, decision, write);
         }
         if (User.draw(4) == 0) {
             Write write = writes.value(List.of(stream));

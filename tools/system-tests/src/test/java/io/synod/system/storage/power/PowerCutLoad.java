@@ -283,9 +283,9 @@ final class PowerCutLoad implements AutoCloseable {
     /** A learner that has just started may cut its log between two pages of a read. It does not cut twice so soon. */
     private static io.synod.History<String> readWhole(Log<String> through, String stream) {
         try {
-            return through.stream(stream).read();
+            return through.stream(stream).readRetained();
         } catch (LogGoneException _) {
-            return through.stream(stream).read();
+            return through.stream(stream).readRetained();
         }
     }
 

@@ -20,7 +20,7 @@ public record LibraryWrites(LogHost host, boolean ordersKeys) implements WriteDo
     @Override
     public List<Write> draw(Writes writes, Beat beat, @Nullable Mark read) {
         if (beat.style() != Beat.Style.VALUES) {
-            return List.of(writes.append(beat, read));
+            return List.of(unmixed(writes.append(beat, read)));
         }
         List<Write> burst = writes.burst(beat);
         if (beat.hasKeys() && !ordersKeys) {
@@ -28,6 +28,16 @@ public record LibraryWrites(LogHost host, boolean ordersKeys) implements WriteDo
         }
         String session = "the burst of " + burst.getFirst().values().getFirst().id();
         return burst.stream().map(write -> write.inSession(session, Writes.numberOf(write))).toList();
+    }
+
+    /** A library refuses an append that has values with and without streams. The ways over HTTP write such appends. */
+    private static Write unmixed(Write write) {
+        if (write.values().stream().allMatch(value -> value.streams().isEmpty())) {
+            return write;
+        }
+        return new Write(write.values().stream()
+                .map(value -> value.streams().isEmpty() ? Write.Value.of(value.id(), "topic-2") : value).toList(),
+                write.conditions(), write.key(), null);
     }
 
     @Override
