@@ -3,6 +3,8 @@ package bookings;
 import bookings.Event.Booked;
 import bookings.Event.Cancelled;
 import bookings.Event.Counted;
+import io.synod.Position;
+import io.synod.spring.listener.SynodErasure;
 import io.synod.spring.listener.SynodListener;
 import io.synod.spring.listener.SynodReset;
 import java.util.List;
@@ -33,6 +35,11 @@ class Takings {
     @SynodReset
     void clear() {
         jdbc.update("delete from sales");
+    }
+
+    @SynodErasure
+    void erase(String stream, Position before) {
+        // The table names no guest, so it has nothing to erase.
     }
 
     private static Object[] rowOf(Event event) {

@@ -31,6 +31,11 @@ public interface Cursor extends ConsumerCursor<Position> {
     /** Runs the handler of a parked value. The caller unparks the value afterwards. */
     void retry(Position parked, Runnable handler);
 
+    /** Returns whether a value is in a stream that another release of the endpoint has read. */
+    default boolean isOfOtherRelease(Position value) throws InterruptedException {
+        return false;
+    }
+
     /** Returns the position from whose instance on erasures have yet to be handled; null for all erasures. */
     @Nullable
     Position erasuresFrom();

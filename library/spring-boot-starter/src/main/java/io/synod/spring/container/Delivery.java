@@ -220,6 +220,10 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
         activity.countParked(entry, cause);
     }
 
+    private void keepParked(Position parked, Throwable cause) {
+        park(new StreamEntry<>(parked, Instant.EPOCH, List.of(), Map.of(), new byte[0]), cause, 1);
+    }
+
     @Override
     protected boolean isPassed(StreamEntry<byte[]> entry) {
         return entry.isErased() || claim != null && claim.isPassed(entry.position());
@@ -330,10 +334,14 @@ final class Delivery extends ConsumerLoop<Position, StreamEntry<byte[]>> {
         try (LogReader<byte[]> open = endpoint.stream().follow(parked)) {
             entry = Positions.first(open, parked.next(), Positions.SEARCH_TIMEOUT);
         } catch (LogGoneException e) {
-            park(new StreamEntry<>(parked, Instant.EPOCH, List.of(), Map.of(), new byte[0]), e, 1);
+            keepParked(parked, e);
             return false;
         }
         if (entry == null || entry.isErased() || Positions.isBefore(parked, entry.position())) {
+            if (cursor.isOfOtherRelease(parked)) {
+                keepParked(parked, new SynodException("the value is in a stream that only another release reads"));
+                return false;
+            }
             logger.warn(endpoint.title() + " unparks " + parked + ", which is erased or in none of its streams");
             owned.unpark(parked);
             return true;

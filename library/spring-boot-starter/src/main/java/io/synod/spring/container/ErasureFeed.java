@@ -2,7 +2,6 @@ package io.synod.spring.container;
 
 import io.synod.Codec;
 import io.synod.Log;
-import io.synod.LogStream;
 import io.synod.Position;
 import io.synod.answer.ErasureList;
 import java.lang.reflect.Method;
@@ -14,13 +13,18 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /** Reads a log's erasures in their order. For one thread. */
-public final class ErasureFeed {
+final class ErasureFeed {
 
     /** The erasure of a stream's values before a position. */
-    public record Erased(long instance, String stream, Position before) {}
+    record Erased(long instance, String stream, Position before) {}
 
-    private static final Method LIST = internal(Log.class, "erasuresAfter", long.class, List.class);
-    private static final Method HAS_ERASED = internal(LogStream.class, "hasErased", Position.class);
+    private static final Method LIST = Objects.requireNonNull(
+            ReflectionUtils.findMethod(Log.class, "erasuresAfter", long.class, List.class),
+            "the starter and synod-client must have the same version");
+
+    static {
+        ReflectionUtils.makeAccessible(LIST);
+    }
 
     private final Projection projection;
     private final Deque<Erased> waiting = new ArrayDeque<>();
@@ -30,26 +34,14 @@ public final class ErasureFeed {
     private long firstGap = Long.MAX_VALUE;
 
     /** The feed begins with the instance of {@code from}. For null or a former log, it begins with the first. */
-    public ErasureFeed(Projection projection, @Nullable Position from) {
+    ErasureFeed(Projection projection, @Nullable Position from) {
         this.projection = projection;
         this.log = from == null ? null : from.log();
         this.listed = from == null ? 0 : from.instance() - 1;
     }
 
-    private static Method internal(Class<?> type, String name, Class<?>... parameters) {
-        Method method = Objects.requireNonNull(ReflectionUtils.findMethod(type, name, parameters),
-                "the starter and synod-client must have the same version");
-        ReflectionUtils.makeAccessible(method);
-        return method;
-    }
-
-    /** Reads the listener's streams from a position or their start, and returns whether a value there is erased. */
-    public boolean hasHitOwnStreams(@Nullable Position from) {
-        return Objects.equals(true, ReflectionUtils.invokeMethod(HAS_ERASED, projection.hook().stream(), from));
-    }
-
     /** Returns the erasures of the next instance that has any, if that is no later than a delivered instance. */
-    public List<Erased> peek(long through) {
+    List<Erased> peek(long through) {
         boolean hasMore = true;
         while (waiting.isEmpty() && hasMore && (listed < through || !isLogChecked)) {
             hasMore = readPage();
@@ -60,7 +52,7 @@ public final class ErasureFeed {
     }
 
     /** Passes what {@link #peek} has returned, and returns where a later feed must begin so as to miss nothing. */
-    public Position pass(List<Erased> peeked) {
+    Position pass(List<Erased> peeked) {
         peeked.forEach(waiting::removeFirstOccurrence);
         Erased last = peeked.getLast();
         return new Position(last.before().log(), Math.min(firstGap, last.instance() + 1), 0);

@@ -250,7 +250,8 @@ final class ConsumerRow {
         }));
     }
 
-    private boolean update(State from, State to) {
+    /** Returns false if the row is not as expected. Call it in the work of {@link #change}. */
+    boolean update(State from, State to) {
         Position former = from.next();
         Position next = to.next();
         return jdbc.update("UPDATE " + table + " SET log_id = ?, next_instance = ?, next_index = ?, generation = ?,"

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 /** A reason why a listener's tables may be wrong. It is a note, so every instance warns of it until the next reset. */
 enum Doubt {
 
-    /** Values have come again, and nothing was cleared. */
+    /** Values have come again, and nothing was cleared. Only the tables of version 0.7.0 have this note. */
     REPEATED("had no row in this database, and has handled the values before %s again without clearing anything."
             + " That is right only if its tables were empty"),
-    /** The tables were begun in the middle of the streams. */
+    /** The tables were begun in the middle of the streams. Only the tables of version 0.7.0 have this note. */
     PARTIAL("had no row in this database, and has begun at %s. Its tables lack the earlier values"),
     /** An event was read as its family's fallback type. */
     UNKNOWN("has passed events of a type that its release did not know, the last at %s"),

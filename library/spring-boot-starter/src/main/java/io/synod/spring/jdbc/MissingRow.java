@@ -9,8 +9,6 @@ import io.synod.spring.container.Projection.Trait;
 import io.synod.spring.container.ResetHook;
 import io.synod.spring.jdbc.ConsumerRow.State;
 import java.sql.Connection;
-import java.util.EnumMap;
-import java.util.Map;
 
 /** Decides whether a listener may begin in a database that has no position of its consumer. */
 record MissingRow(Projection projection, ConsumerRow row, ConsumerClaim<byte[]> claim) {
@@ -19,43 +17,34 @@ record MissingRow(Projection projection, ConsumerRow row, ConsumerClaim<byte[]> 
             "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND application_name = 'pg_restore'";
 
     /**
-     * Returns the doubts with which the listener begins at the claim's origin.
+     * Returns if the listener may begin at the claim's origin.
      *
      * @param hasVanished whether this run has seen a row of the claim's generation
-     * @throws SynodException if the result would be wrong
+     * @throws SynodException if the tables could then have an event twice, or lack one
      */
-    Map<Doubt, Position> admit(boolean hasVanished) throws InterruptedException {
-        Position reached = claim.position();
-        ResetHook hook = projection.hook();
-        if (hasVanished && !hook.canUndo(hook.replayFrom(claim.origin()))) {
+    void admit(boolean hasVanished) throws InterruptedException {
+        // A rebuild would not be safe either, since a restore may go on to load the former rows beside the new ones.
+        if (hasVanished) {
             throw refusal("has vanished while the listener ran. If a restore brings it back, the listener goes on");
         }
         // The consumer is new, or an operator has just chosen its position.
-        if (reached == null || !Positions.isBefore(claim.origin(), reached)) {
-            if (hasVanished) {
-                requireNoRowToCome();
-            }
-            return Map.of();
+        if (!Positions.isBefore(claim.origin(), claim.position())) {
+            return;
         }
         requireNoRowToCome();
-        boolean isInMemory = isInMemory();
-        if (projection.has(Trait.HAS_NO_TABLES) && hook.method() == null && !isInMemory) {
+        ResetHook hook = projection.hook();
+        ResetHook.Replay replay = hook.replayFrom(claim.origin());
+        if (projection.has(Trait.HAS_NO_TABLES) && !hook.canUndo(replay)) {
             throw refusal("is missing, and the listener seems to use no database, so it would repeat its effects."
                     + " If so, give it transactionManager = \"none\"");
         }
-        ResetHook.Replay replay = hook.replayFrom(claim.origin());
-        Map<Doubt, Position> doubts = new EnumMap<>(Doubt.class);
         if (!replay.isWhole() && !projection.has(Trait.STARTS_AT_END)) {
-            if (replay.skipsValues() && hook.method() != null) {
-                throw refusal("is missing, and the consumer was last set to " + claim.origin()
-                        + ", so the tables would lack the values before that");
-            }
-            doubts.put(Doubt.PARTIAL, replay.from());
+            throw refusal("is missing, and new tables would lack the values before " + replay.from() + ", because "
+                    + (replay.skipsValues() ? "the consumer was last set there" : "those are no longer retained"));
         }
-        if (!hook.canUndo(replay) && (!isInMemory || projection.has(Trait.HAS_NO_TABLES))) {
-            doubts.put(Doubt.REPEATED, reached);
+        if (!hook.canUndo(replay) && !isInMemory()) {
+            throw refusal("is missing, although the consumer has handled values, and " + hook.obstacle());
         }
-        return doubts;
     }
 
     private void requireNoRowToCome() {
@@ -68,15 +57,15 @@ record MissingRow(Projection projection, ConsumerRow row, ConsumerClaim<byte[]> 
         }
     }
 
-    /** Such a database is new at each start, and so is whatever else the listener keeps in memory. */
+    /** Such a database is new at each start, so its tables are empty. */
     private boolean isInMemory() {
         String url = row.jdbc.execute((Connection connection) -> connection.getMetaData().getURL());
         return url != null && url.matches("jdbc:\\w+::?mem(ory)?:.*");
     }
 
     private SynodException refusal(String why) {
-        return new SynodException("the row in " + row.table + " " + why + ". To handle all values again, run "
-                + projection.commandFor(null) + ". To go on where the consumer is, run "
-                + projection.commandFor(claim.position()));
+        return new SynodException("the row in " + row.table + " " + why + ". If the tables are empty, or the"
+                + " @SynodReset method can clear them, run " + projection.commandFor(null) + ". If they are up to"
+                + " date, run " + projection.commandFor(claim.position()));
     }
 }

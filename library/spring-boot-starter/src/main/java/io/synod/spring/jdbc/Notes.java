@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
@@ -24,6 +26,12 @@ record Notes(JdbcTemplate jdbc, String table, String prefix, String newRow) {
 
     /** Where the log ended when the last rebuild began. The tables are incomplete until the row is there. */
     static final String REBUILD = "rebuild";
+
+    /** The position from which a reset method has begun to undo events, and has committed without finishing. */
+    static final String UNDOING = "undoing";
+
+    /** The position from which the tables may have only a part of an event's writes, until the next reset. */
+    static final String TORN = "torn";
 
     private static final int TEXT_CHARS_MAX = 64;
 
@@ -65,6 +73,21 @@ record Notes(JdbcTemplate jdbc, String table, String prefix, String newRow) {
         if (jdbc.update("UPDATE " + table + " SET retried = ? WHERE consumer = ?", text, prefix + key) == 0) {
             jdbc.update("INSERT INTO " + table + " (consumer, next_instance, next_index, epoch, generation, retried) "
                     + newRow, prefix + key, text);
+        }
+    }
+
+    /** Returns what {@link #putLongText} has stored in this folder; the empty text if nothing. */
+    String longText() {
+        Map<String, String> pieces = all();
+        return IntStream.range(0, pieces.size()).mapToObj(number -> pieces.get(Integer.toString(number)))
+                .collect(Collectors.joining());
+    }
+
+    /** Spreads a text over as many notes as it needs, which replace all others of this folder. */
+    void putLongText(String text) {
+        all().keySet().forEach(this::remove);
+        for (int number = 0; number * TEXT_CHARS_MAX < text.length(); number++) {
+            put(Integer.toString(number), text.substring(number * TEXT_CHARS_MAX));
         }
     }
 

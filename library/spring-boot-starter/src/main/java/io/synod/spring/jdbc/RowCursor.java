@@ -13,9 +13,9 @@ import io.synod.spring.container.Projection;
 import io.synod.spring.container.Projection.Trait;
 import io.synod.spring.container.ResetHook;
 import io.synod.spring.jdbc.ConsumerRow.State;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +29,6 @@ final class RowCursor implements Cursor {
     private static final long FOLLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** An idle listener reads its row this often, to notice a database that is down or was restored. */
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-    private static final String DROPPED = "dropped";
 
     private final RowStore store;
     private final Projection projection;
@@ -58,35 +56,35 @@ final class RowCursor implements Cursor {
     @Override
     public @Nullable Position load() throws InterruptedException {
         State found = row.findIfReadable();
-        boolean isMissing = found == null || found.next() == null && found.generation() != claim.generation();
-        if (isMissing) {
+        if (found == null || found.next() == null && found.generation() != claim.generation()) {
             // Only the consumer can still record that the tables have values which a rebuild must clear.
             flush();
+            new MissingRow(projection, row, claim).admit(store.seenGeneration == claim.generation());
         }
-        Map<Doubt, Position> doubts = !isMissing ? Map.of()
-                : new MissingRow(projection, row, claim).admit(store.seenGeneration == claim.generation());
         fence(found == null);
         store.readNotes();
         if (store.isOutranked()) {
             throw new HandoverException("gives way to a higher revision");
         }
-        if (!store.hasLoaded && state.next() != null && projection.has(Trait.DROPS_TABLES)) {
-            projection.warnings().set(DROPPED, "has kept its position, although ddl-auto drops the tables of entities"
-                    + " at each start. " + projection.howToRebuild());
-        }
-        store.hasLoaded = true;
         parkedNotes.load();
         if (state.generation() != claim.generation()) {
-            beginGeneration(doubts);
+            beginGeneration();
             store.readNotes();
+        } else if (!store.hasLoaded && state.next() != null && projection.has(Trait.DROPS_TABLES)) {
+            throw new SynodException("the position has outlasted this start, at which ddl-auto has dropped the tables"
+                    + " of entities. Give ddl-auto another value, or reset the listener at each start. "
+                    + projection.howToRebuild());
         }
+        store.hasLoaded = true;
         try {
             flush();
         } catch (LogGoneException e) {
             throw new LogGoneException("the database is at " + state.next() + ", which the log does not have ("
                     + e.getMessage() + "). " + howToRebuild());
         }
+        requireWholeWrites();
         requireOwnRevision();
+        requireOwnStreams();
         rebuildEnd = store.notes.position(Notes.REBUILD);
         Position retried = state.retried();
         if (retried != null && claim.isPassed(retried)) {
@@ -112,40 +110,92 @@ final class RowCursor implements Cursor {
         }
     }
 
-    private void beginGeneration(Map<Doubt, Position> doubts) throws InterruptedException {
+    private void beginGeneration() throws InterruptedException {
         Runnable undo = reset();
         parkedNotes.restore(state);
         Position origin = claim.origin();
         State to = new State(origin, claim.epoch(), claim.generation(),
                 Positions.isBefore(state.retried(), origin) ? state.retried() : null);
         ResetHook.Replay replay = hook.replayFrom(origin);
+        requireFinishedUndo(replay);
         boolean isFirst = state.next() == null;
         boolean isNew = isFirst && origin == null && claim.position() == null;
-        boolean clearsAll = !isNew && replay.isWhole() && hook.canUndo(replay);
         // Where no rebuild is possible, an operator's reset says that this revision shall take the tables as they are.
         boolean isOwn = isFirst || !replay.skipsValues() || store.revisions.hasBuilt(state) || !canRebuild();
         boolean isRebuild = Positions.isBefore(origin, isFirst ? claim.position() : state.next())
                 || origin == null && !isNew;
         Position end = projection.end();
-        expect(row.change(state, to, status -> {
-            parkedNotes.write(to);
-            undo.run();
+        HandledStreams streams = streamsAfterReset(origin);
+        // TRUNCATE commits by itself in many databases, so the row is only locked until the method has returned.
+        expect(row.change(state, state, status -> {
+            store.notes.put(Notes.UNDOING, replay.from());
+            store.handlers.execute(undo);
             status.flush();
+            expect(row.update(state, to));
+            store.notes.remove(Notes.UNDOING);
+            store.notes.remove(Notes.TORN);
+            parkedNotes.write(to);
+            streams.write(store.notes, to);
             Doubt.removeAll(store.notes);
-            doubts.forEach((doubt, detail) -> doubt.note(store.notes, detail));
             if (isRebuild) {
                 store.notes.put(Notes.REBUILD, end);
             }
             if (isOwn) {
                 store.revisions.adopt(to);
             }
-            // Values that are erased by now never reach tables that begin empty.
-            if (projection.erasure() == null && (isNew || clearsAll)) {
-                store.notes.put(Notes.ERASURES, end);
-            }
         }));
         state = to;
-        projection.warnings().set(DROPPED, null);
+    }
+
+    private void requireFinishedUndo(ResetHook.Replay replay) {
+        Position undoing = store.notes.position(Notes.UNDOING);
+        if (undoing != null && replay.skipsValues() && Positions.isBefore(undoing, replay.from())) {
+            throw new SynodException("the @SynodReset method has committed a part of its work and has not finished, so"
+                    + " that reset cannot be taken back. " + howToRebuild());
+        }
+    }
+
+    private void requireWholeWrites() {
+        Position torn = store.notes.position(Notes.TORN);
+        if (torn != null) {
+            throw new SynodException("the method has failed near " + torn + " after a statement that commits by"
+                    + " itself, such as TRUNCATE, so the tables have a part of its writes. Take that statement out. "
+                    + projection.howToRebuild() + ". To go on with these tables, run "
+                    + projection.commandFor(state.next()));
+        }
+    }
+
+    /** An operator who sets the consumer to the row's position or beyond accepts the tables as they are. */
+    private HandledStreams streamsAfterReset(@Nullable Position origin) {
+        HandledStreams before = HandledStreams.read(projection, store.notes, state);
+        if (before == null || origin == null) {
+            return HandledStreams.own(projection);
+        }
+        return Positions.isBefore(origin, state.next()) ? before.undoneFrom(origin) : before.takenOverAt(state.next());
+    }
+
+    private void requireOwnStreams() throws InterruptedException {
+        HandledStreams before = HandledStreams.read(projection, store.notes, state);
+        if (before != null && before.areOwn()) {
+            return;
+        }
+        Position next = state.next();
+        StreamEntry<byte[]> passed = before == null || next == null ? null
+                : before.firstPassed(projection.has(Trait.STARTS_AT_END) ? claim.origin() : null, next);
+        if (passed != null) {
+            throw new SynodException("a release with other streams has passed the event at " + passed.position()
+                    + " in " + passed.streams() + ", so the tables lack it. " + projection.howToRebuild()
+                    + " once that release is gone, or raise the revision. To go on without the passed events, run "
+                    + projection.commandFor(next));
+        }
+        HandledStreams own = before == null ? HandledStreams.own(projection) : before.takenOverAt(next);
+        change(state, false, status -> own.write(store.notes, state));
+    }
+
+    @Override
+    public boolean isOfOtherRelease(Position value) throws InterruptedException {
+        HandledStreams streams = HandledStreams.read(projection, store.notes, state);
+        return streams != null && streams.isOfFormerOwner(value);
     }
 
     private boolean canRebuild() throws InterruptedException {
@@ -239,7 +289,7 @@ final class RowCursor implements Cursor {
 
     @Override
     public boolean advance(Position next, Runnable handler) {
-        change(at(next), row.hasLostCommit, status -> store.handlers.execute(handler));
+        handle(at(next), row.hasLostCommit, Objects.requireNonNullElse(state.next(), next), handler);
         pace.moved(false, System.nanoTime());
         return true;
     }
@@ -264,8 +314,28 @@ final class RowCursor implements Cursor {
     @Override
     public void retry(Position parked, Runnable handler) {
         if (!parked.equals(state.retried())) {
-            change(new State(state.next(), state.epoch(), state.generation(), parked), true,
-                    status -> store.handlers.execute(handler));
+            handle(new State(state.next(), state.epoch(), state.generation(), parked), true, parked, handler);
+        }
+    }
+
+    /** If the row has moved although the handler has failed, then a statement of the handler has committed. */
+    private void handle(State to, boolean isChecked, Position at, Runnable handler) {
+        AtomicBoolean isInHandler = new AtomicBoolean();
+        try {
+            change(to, isChecked, status -> {
+                isInHandler.set(true);
+                store.handlers.execute(handler);
+                isInHandler.set(false);
+            });
+        } catch (RuntimeException | Error failure) {
+            try {
+                if (isInHandler.get() && to.equals(row.find())) {
+                    expect(row.change(to, to, status -> store.notes.put(Notes.TORN, at)));
+                }
+            } catch (RuntimeException e) {
+                failure.addSuppressed(e);
+            }
+            throw failure;
         }
     }
 

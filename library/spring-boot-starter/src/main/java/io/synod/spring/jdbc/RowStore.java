@@ -22,11 +22,11 @@ public final class RowStore implements PositionStore {
     final ConsumerRow row;
     final Notes notes;
     final Revisions revisions;
-    /** Runs each handler on the calling thread, within the transaction. */
+    /** Runs each method of the listener on the calling thread, within the transaction. */
     final Executor handlers;
     /** The generation of the last row that the listener has seen since its start; 0 if it has seen none. */
     volatile long seenGeneration;
-    /** Whether this process has compared its row with the setting that drops the tables. */
+    /** Whether this process has owned a row that fits its tables, although a setting drops them at each start. */
     volatile boolean hasLoaded;
     private final Projection projection;
     private volatile @Nullable LogWatch watch;
@@ -81,7 +81,7 @@ public final class RowStore implements PositionStore {
         if (projection.has(Trait.HAS_NO_TABLES)) {
             return List.of(database);
         }
-        LogWatch begun = new LogWatch(projection, row, notes, isOwner);
+        LogWatch begun = new LogWatch(projection, row, isOwner);
         watch = begun;
         return List.of(database, new Chore("log", projection.lease().dividedBy(2), begun));
     }

@@ -5,22 +5,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.log.LogAccessor;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
-import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcAccessor;
 
 /**
- * Finds the databases that a listener's beans are wired to. A listener may only read from a second database, or write
- * to it in a way that bears repeating, so such a database is no reason to refuse the start.
+ * Checks that a listener's transaction is in the database of its tables. A listener may read from a second database
+ * beside that one, so such a database is no reason to refuse the start.
  */
 final class ListenerDatabases {
-
-    private static final LogAccessor logger = new LogAccessor(ListenerDatabases.class);
 
     private final ConfigurableListableBeanFactory beans;
     private final DataSource own;
@@ -35,28 +32,23 @@ final class ListenerDatabases {
         methods.forEach(method -> visit(method.beanName()));
     }
 
-    /** Returns false if the beans have databases, and the transaction has none of these. */
-    boolean mayBeInTransaction() {
-        return usesOwn || others.isEmpty();
-    }
-
-    /** Returns the beans' one database if the transaction lacks it. A routing one is chosen only during the call. */
-    @Nullable
-    DataSource onlyOther() {
-        List<DataSource> all = others.stream().map(name -> Objects.requireNonNull(sourceOf(name))).distinct().toList();
-        return usesOwn || all.size() != 1 || all.getFirst() instanceof DelegatingDataSource
-                || all.getFirst() instanceof AbstractRoutingDataSource ? null : all.getFirst();
-    }
-
-    void warnIfInDoubt(String consumer, String manager, boolean isNamed) {
-        boolean hasSeveral = !others.isEmpty()
-                || BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length > 1;
-        if (!mayBeInTransaction() || hasSeveral && !isNamed) {
-            logger.warn("the listener '" + consumer + "' writes exactly once only to the DataSource of '" + manager
-                    + "', and may repeat a write to " + (others.isEmpty() ? "another one" : others) + "."
-                    + " Name the manager of its tables in the attribute 'transactionManager', or "
-                    + ListenerTransactions.OPT_OUT);
+    /** Throws an {@link IllegalStateException} if the manager may be that of another database than the tables'. */
+    void requireRightManager(String manager, boolean isNamed) {
+        String remedy = "Define a transaction manager for the database of its tables, and name it in the attribute"
+                + " 'transactionManager', or " + ListenerTransactions.OPT_OUT;
+        if (!usesOwn && !others.isEmpty()) {
+            throw new IllegalStateException("its beans are wired to " + others + ", and not to the DataSource of '"
+                    + manager + "', so a failed attempt would not be rolled back. " + remedy);
         }
+        if (!isNamed && (!others.isEmpty() || hasOtherSource())) {
+            throw new IllegalStateException("the application has several data sources, and only writes to that of '"
+                    + manager + "' would happen once. " + remedy);
+        }
+    }
+
+    private boolean hasOtherSource() {
+        return Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class))
+                .map(this::sourceOf).filter(Objects::nonNull).anyMatch(source -> !unwrapped(source).equals(own));
     }
 
     private void visit(String name) {

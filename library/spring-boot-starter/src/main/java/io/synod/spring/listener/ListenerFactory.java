@@ -72,8 +72,8 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
                 (values, epoch) -> observations.observe(consumer, values, () -> dispatcher.handle(values, epoch)),
                 batchSize(), parkAfter, hungAfter, store);
         return new Listener(consumer, new ListenerContainer(endpoint, false), unclaimed,
-                new ProgressWaits(consumer, stream, store), store, isTransactional(store), isAutoStartup(),
-                takeover(store));
+                new ProgressWaits(consumer, stream, store), store, !(store instanceof PositionStore.InLog),
+                isAutoStartup(), takeover(store));
     }
 
     private Projection projection(List<String> streams, ResetHook hook, Duration lease) {
@@ -118,6 +118,17 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
             throw new IllegalStateException("a revision rebuilds from the earliest value, so it needs a @SynodReset"
                     + " method, and cannot start at the latest");
         }
+        boolean hasDatabase =
+                !(store instanceof PositionStore.InLog) || hasDataSource() && !projection.has(Trait.HAS_NO_TABLES);
+        if (hasDatabase && erasure == null) {
+            throw new IllegalStateException("it has a database, where erased values would stay. Add a method"
+                    + " '@SynodErasure void erase(String stream, Position before)' that deletes them, and leave it"
+                    + " empty if the tables have nothing to erase; see docs/build/projections.md#erasures");
+        }
+    }
+
+    private boolean hasDataSource() {
+        return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length > 0;
     }
 
     private static Cursor cursor(PositionStore store, ConsumerClaim<byte[]> claim, Function<byte[], ?> decoder) {
@@ -158,18 +169,12 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
                 return row;
             }
         }
-        if (!name.isEmpty()
-                || BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class).length > 0) {
+        if (!name.isEmpty() || hasDataSource()) {
             throw new IllegalStateException("the database has no transaction manager; define one, or "
                     + ListenerTransactions.OPT_OUT);
         }
         logger.info("the listener '" + consumer + "' has no transaction manager, so values may come more than once");
         return new PositionStore.InLog(projection);
-    }
-
-    private boolean isTransactional(PositionStore store) {
-        return !(store instanceof PositionStore.InLog) && ListenerTransactions.checkDatabases(beans, consumer,
-                text("transactionManager", SynodListener::transactionManager, ""), methods);
     }
 
     private @Nullable TestTakeover takeover(PositionStore store) {

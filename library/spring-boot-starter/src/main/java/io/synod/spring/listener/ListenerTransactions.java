@@ -3,7 +3,6 @@ package io.synod.spring.listener;
 import io.synod.spring.container.PositionStore;
 import io.synod.spring.container.Projection;
 import io.synod.spring.jdbc.RowStore;
-import io.synod.spring.jdbc.SecondDatabase;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
@@ -24,8 +23,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Finds the database of a listener. What could weaken the guarantee is refused or warned of. This class is loaded
- * only if the application has spring-tx.
+ * Finds the database of a listener. What could weaken the guarantee is refused. This class is loaded only if
+ * the application has spring-tx.
  */
 final class ListenerTransactions {
 
@@ -66,20 +65,8 @@ final class ListenerTransactions {
         TransactionTemplate template = new TransactionTemplate(manager);
         template.setName(NAME);
         methods.forEach(method -> adopt(beans, method, template));
-        DataSource second = named.isEmpty() ? new ListenerDatabases(beans, dataSource, methods).onlyOther() : null;
-        return new RowStore(projection, dataSource, template,
-                second == null ? Runnable::run : new SecondDatabase(projection.consumer(), second));
-    }
-
-    /** Returns whether the transaction of a listener with a row may have its writes, and warns if that is in doubt. */
-    static boolean checkDatabases(ConfigurableListableBeanFactory beans, String consumer, String named,
-            List<ListenerMethod> methods) {
-        String name = !named.isEmpty() ? named
-                : BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, TransactionManager.class)[0];
-        DataSource own = Objects.requireNonNull(dataSourceOf(beans.getBean(name, TransactionManager.class)));
-        var databases = new ListenerDatabases(beans, own, methods.stream().map(one -> one.method).toList());
-        databases.warnIfInDoubt(consumer, name, !named.isEmpty());
-        return databases.mayBeInTransaction();
+        new ListenerDatabases(beans, dataSource, methods).requireRightManager(name, !named.isEmpty());
+        return new RowStore(projection, dataSource, template, new ListenerCall(projection.consumer()));
     }
 
     private static @Nullable DataSource dataSourceOf(TransactionManager manager) {

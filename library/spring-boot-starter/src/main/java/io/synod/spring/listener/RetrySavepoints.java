@@ -14,7 +14,6 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.log.LogAccessor;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.ResourceTransactionManager;
@@ -47,8 +46,8 @@ record RetrySavepoints(BeanMethod method, TransactionManager manager, DataSource
         if (proxy instanceof Advised advised && !advised.isFrozen()) {
             advised.addAdvice(this);
         } else {
-            new LogAccessor(RetrySavepoints.class).warn("if " + method + " is retried, the writes of its failed"
-                    + " attempts are committed too. Remove the annotation, since the listener tries again by itself");
+            throw new IllegalStateException(method + " is marked for retries, but has no proxy that could undo a failed"
+                    + " attempt. Remove the annotation, since the listener tries again by itself");
         }
     }
 

@@ -9,8 +9,9 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Warns once of each place that appends in a transaction, whose rollback cannot take the append back. This class is
- * loaded only if the application has spring-tx. Thread-safe.
+ * Warns once of each place that appends in a transaction, whose rollback cannot take the append back. In a
+ * listener's transaction, {@link ListenerCall} refuses the append instead, unless it has a key. This class is loaded
+ * only if the application has spring-tx. Thread-safe.
  */
 final class RollbackWarning implements AppendWatch.Watcher {
 
@@ -21,19 +22,21 @@ final class RollbackWarning implements AppendWatch.Watcher {
 
     @Override
     public void onAppend(boolean hasKey) {
+        if (!hasKey) {
+            ListenerCall.refuseAppendWithoutKey();
+        }
         if (!TransactionSynchronizationManager.isSynchronizationActive()
                 || !TransactionSynchronizationManager.isActualTransactionActive()
                 || TransactionSynchronizationManager.isCurrentTransactionReadOnly() || !logger.isWarnEnabled()) {
             return;
         }
-        boolean isListener = ListenerTransactions.isCurrent();
-        if (isListener && hasKey) {
+        if (ListenerTransactions.isCurrent()) {
             return;
         }
         String place = STACK.walk(frames -> frames.filter(frame -> !isOfLibrary(frame.getDeclaringClass()))
                 .findFirst().map(Object::toString).orElse("an unknown place"));
         if (!warned.contains(place)) {
-            TransactionSynchronizationManager.registerSynchronization(new Pending(this, place, isListener));
+            TransactionSynchronizationManager.registerSynchronization(new Pending(this, place));
         }
     }
 
@@ -43,16 +46,14 @@ final class RollbackWarning implements AppendWatch.Watcher {
     }
 
     /** A transaction still counts as active after its commit, but then makes this call no more. */
-    private record Pending(RollbackWarning owner, String place, boolean isListener)
-            implements TransactionSynchronization {
+    private record Pending(RollbackWarning owner, String place) implements TransactionSynchronization {
 
         @Override
         public void beforeCompletion() {
             if (owner.warned.add(place)) {
                 logger.warn(place + " appends in a transaction, and the values stay in the log if that is rolled back. "
-                        + (isListener ? "The listener then appends them again, so give the append a key"
-                                : "Append outside the transaction, and let a @SynodListener write the tables")
-                        + "; see docs/build/spring.md#transactions");
+                        + "Append outside the transaction, and let a @SynodListener write the tables; see"
+                        + " docs/build/spring.md#transactions");
             }
         }
     }

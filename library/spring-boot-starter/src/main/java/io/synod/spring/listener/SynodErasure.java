@@ -15,6 +15,9 @@ import java.lang.annotation.Target;
  * <p>The method returns {@code void}, and takes the stream's name as a {@code String}, and a {@link Position}. The
  * stream's values before that position are erased. The method gets the erasures of all streams that the token may read,
  * because an erased value leaves its other streams too. It must tolerate an erasure of which it has nothing.
+ *
+ * <p>A listener with a database does not start without this method. Leave the method empty if the tables have nothing
+ * to erase.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -12,7 +12,8 @@ import java.lang.annotation.Target;
 /**
  * Has a method of a singleton bean handle the values of the log, in their order. Of all processes with this consumer,
  * one calls the method, on one thread, and the others stand by. With a transaction manager, each value takes effect in
- * the database exactly once. Without one, a value may come again after a failure.
+ * the database exactly once. Without one, a value may come again after a failure. A listener with a database needs a
+ * {@link SynodErasure} method, and an append in its transaction needs an idempotency key.
  *
  * <p>The method returns {@code void}. Its first parameter is an event, a {@link StreamEntry} of one, or a {@code List}
  * of either. It may also take the {@link Epoch}, and with a single event its {@link Position} and its headers as a
@@ -30,7 +31,10 @@ public @interface SynodListener {
     /** The name of the consumer. */
     String consumer();
 
-    /** Up to 16 streams, or prefixes that end in an asterisk. By default, the whole log. */
+    /**
+     * Up to 16 streams, or prefixes that end in an asterisk. By default, the whole log. A listener with a transaction
+     * manager is stuck if a release with other streams has passed an event of these; see {@link #revision}.
+     */
     String[] streams() default {};
 
     /** The most values in a {@code List}; 500 by default. A batch never waits for more values. */
@@ -50,6 +54,7 @@ public @interface SynodListener {
 
     /**
      * The name of a transaction manager for JDBC or JPA, or {@code none}. By default, the application's only one.
+     * An application with several data sources must set this attribute.
      */
     String transactionManager() default "";
 

@@ -15,6 +15,9 @@ import java.lang.annotation.Target;
  * <p>The method returns {@code void}. Without a parameter it must undo everything, and is called only if all values
  * come again. With a {@link Position} as its parameter, it must undo the values from that position on. The position is
  * 1:0 if all values come again.
+ *
+ * <p>Clear tables with {@code DELETE}. In H2, MySQL, MariaDB and Oracle, {@code TRUNCATE} commits the transaction, and
+ * so gives up the lock that keeps a former owner out. A call that fails never counts as done.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

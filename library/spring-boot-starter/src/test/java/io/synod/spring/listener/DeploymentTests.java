@@ -3,8 +3,10 @@ package io.synod.spring.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.synod.Append;
 import io.synod.Position;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -69,6 +71,74 @@ class DeploymentTests extends Shops {
     }
 
     @Test
+    void aReleaseThatAddsAStreamIsStuckAtAnEventThatWasPassedUntilItRebuilds() {
+        fill(new Clearing());
+        Position refund = appendTo("refund-1", "r");
+        fill(new Clearing());
+        properties.put("added", "refund-*");
+        SynodListeners next = start(manager, new Clearing());
+        awaitProblem(next, "has passed the event at " + refund, "refund-1");
+        next.reset("c");
+        reach(next, append("b"));
+        assertThat(rows()).containsExactly("a", "r", "a", "b");
+    }
+
+    @Test
+    void anOperatorMayGoOnWithoutThePassedEventsOfAnAddedStream() {
+        appendTo("refund-1", "r");
+        fill(new Orders());
+        properties.put("added", "refund-*");
+        SynodListeners next = start(manager, new Orders());
+        awaitProblem(next, "has passed the event");
+        takeLastAdvice(next);
+        reach(next, appendTo("refund-1", "q"));
+        assertThat(rows()).containsExactly("a", "q");
+    }
+
+    @Test
+    void releasesWithDifferentStreamsTakeTurnsUntilOnePassesAnEventOfTheOther() {
+        String refunds = "refunds&fees=" + "ü".repeat(40);
+        log.append(Append.of("both").to("s", refunds)).join();
+        SynodListeners former = start(manager, new Orders());
+        reach(former, append("a"));
+        former.stop();
+        properties.put("added", refunds);
+        SynodListeners next = start(manager, new Orders());
+        reach(next, appendTo(refunds, "r"));
+        next.stop();
+        handleAndStop(former, "b");
+        handleAndStop(next, "c");
+        assertThat(rows()).containsExactly("both", "a", "r", "b", "c");
+        assertThat(next.status("c").lastError()).isNull();
+
+        Position passed = appendTo(refunds, "q");
+        handleAndStop(former, "d");
+        next.start();
+        awaitProblem(next, "has passed the event at " + passed);
+    }
+
+    private void handleAndStop(SynodListeners release, String value) {
+        release.start();
+        reach(release, append(value));
+        release.stop();
+    }
+
+    @Test
+    void aParkedEventStaysParkedUnderAReleaseWithoutItsStream() {
+        properties.putAll(Map.of("added", "refund-*", "park", 1));
+        Position refund = appendTo("refund-1", "bad");
+        Orders failing = new Orders();
+        failing.afterWrite = value -> assertThat(value).isNotEqualTo("bad");
+        fill(failing);
+        properties.clear();
+        SynodListeners former = start(manager, new Orders());
+        reach(former, append("b"));
+        operate("retry", refund);
+        until(() -> String.valueOf(former.status("c").lastError()).contains("only another release reads"));
+        assertThat(former.status("c").parked()).isOne();
+    }
+
+    @Test
     void aStuckOwnerGivesWayToAStandby() {
         Orders failing = new Orders();
         failing.afterWrite = _ -> {
@@ -86,6 +156,9 @@ class DeploymentTests extends Shops {
         SynodListeners old = start(manager, new Object() {
             @SynodListener(consumer = "c")
             void on(Paid paid) {}
+
+            @SynodErasure
+            void erase(String stream, Position before) {}
         });
         reach(old, refund);
         old.stop();

@@ -1,9 +1,8 @@
 package io.synod.spring.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.Append;
 import io.synod.Position;
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Erasures on their way to a listener's tables. */
 @Tag("slow")
@@ -63,38 +63,42 @@ class ListenerErasureTests extends Shops {
         assertThat(rows()).containsExactly("b");
     }
 
-    @Test
-    void aListenerWithoutTheMethodWarnsUntilARebuildAndALaterReleaseCatchesUp() {
-        SynodListeners without = start(manager, new Clearing());
-        appendTo("s1", "a");
-        reach(without, appendTo("s2", "b"));
-        var _ = log.erase("other");
-        var _ = log.erase("s1");
-        awaitHealth(without, "UP", "erased from 's1'");
-        without.reset("c");
-        until(() -> !health(without).contains("warning") && rows().equals(List.of("b")));
-        var _ = log.erase("s2");
-        reach(without, append("c"));
-        without.stop();
+    record Keeping(JdbcTemplate jdbc) {
+        @SynodListener(consumer = "c", transactionManager = "${manager:}")
+        void on(String value) {}
+    }
 
-        start(manager, new Erasing());
-        until(() -> rows().equals(List.of("c")));
+    static class Mailer {
+        @SynodListener(consumer = "c", transactionManager = "none")
+        void on(String value) {}
     }
 
     @Test
-    void anErasureOfAnotherStreamWarnsOnlyIfItHasTakenAValueOfTheListener() {
-        append("erased before the listener began");
+    void onlyAListenerWithADatabaseNeedsTheMethod() {
+        for (String named : List.of("", "none")) {
+            properties.put("manager", named);
+            assertThatThrownBy(() -> start(manager, source, jdbc, Keeping.class)).hasMessageContaining("@SynodErasure");
+        }
+        reach(start(manager, source, jdbc, Mailer.class), append("a"));
+    }
+
+    @Test
+    void anEmptyMethodKeepsTheRows() {
+        fill(new Orders());
         var _ = log.erase("s");
         SynodListeners listeners = start(manager, new Orders());
-        reach(listeners, append("first"));
-        appendTo("bob", "b");
-        reach(listeners, log.append(Append.of("a").to("s", "ann")).join());
-        var _ = log.erase("bob");
-        await().during(Duration.ofMillis(1_500)).until(() -> !health(listeners).contains("warning"));
-        // A restart ends the rest after a search.
-        listeners.stop();
-        var _ = log.erase("ann");
-        listeners.start();
-        awaitHealth(listeners, "UP", "through another stream");
+        reach(listeners, append("b"));
+        assertThat(rows()).containsExactly("a", "b");
+        assertThat(health(listeners)).startsWith("UP").doesNotContain("warning");
+    }
+
+    @Test
+    void theMethodGetsTheErasuresThatAnOwnerWithoutOneHasPassed() {
+        fill(new Orders());
+        var _ = log.erase("s");
+        jdbc.update("UPDATE synod_consumers SET next_instance = ?, next_index = 0 WHERE consumer = 'c'",
+                log.append("elsewhere").join().instance());
+        reach(start(manager, new Erasing()), append("b"));
+        assertThat(rows()).containsExactly("b");
     }
 }

@@ -13,6 +13,8 @@ import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -42,6 +44,9 @@ class MigrationTests extends Shops {
                     event.getClass().getSimpleName());
         }
 
+        @SynodErasure
+        void erase(String stream, Position before) {}
+
         @SynodReset
         void clear() {
             jdbc.update("DELETE FROM shop.orders");
@@ -63,10 +68,11 @@ class MigrationTests extends Shops {
         assertThat(health(listeners)).doesNotContain("warning", "lastError");
     }
 
-    @Test
-    void aLockTimeoutParksNothing() throws SQLException {
+    @ParameterizedTest
+    @ValueSource(strings = {"lock", "statement"})
+    void aTimeoutBehindAMigrationParksNothing(String kind) throws SQLException {
         properties.put("park", 1);
-        var impatient = new DriverManagerDataSource(server().url() + "&options=-c%20lock_timeout=50");
+        var impatient = new DriverManagerDataSource(server().url() + "&options=-c%20" + kind + "_timeout=200");
         Orders orders = new Orders();
         orders.through = new JdbcTemplate(impatient);
         SynodListeners listeners = start(new DataSourceTransactionManager(impatient), orders);
@@ -74,7 +80,7 @@ class MigrationTests extends Shops {
             migration.setAutoCommit(false);
             statement.execute("CREATE INDEX ON shop.orders (text)");
             append("a");
-            until(() -> String.valueOf(listeners.status("c").lastError()).contains("lock timeout"));
+            until(() -> String.valueOf(listeners.status("c").lastError()).contains(kind + " timeout"));
             migration.commit();
         }
         reach(listeners, append("b"));
@@ -118,6 +124,9 @@ class MigrationTests extends Shops {
             void on(String value) {
                 jdbc.update("INSERT INTO shop.orders_2 VALUES (?)", value);
             }
+
+            @SynodErasure
+            void erase(String stream, Position before) {}
         });
         assertThat(both.await("c-2", append("b"), PATIENCE)).isTrue();
         assertThat(clearings).hasValue(0);

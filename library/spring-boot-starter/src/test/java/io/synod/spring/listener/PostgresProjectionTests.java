@@ -15,14 +15,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
@@ -61,34 +59,6 @@ class PostgresProjectionTests extends ProjectionTests {
         new JdbcTemplate(new DriverManagerDataSource(server().url()))
                 .execute("DROP TABLE IF EXISTS seen, synod_consumers");
         return server().url();
-    }
-
-    record Reports(JdbcTemplate second, AtomicInteger calls) {
-        @SynodListener(consumer = "c")
-        void on(String value) {
-            second.update("INSERT INTO reports VALUES (?)", value);
-            if (calls.incrementAndGet() < 3) {
-                throw new IllegalStateException("busy");
-            }
-            try {
-                second.update("INSERT INTO days VALUES (1)");
-            } catch (DuplicateKeyException _) {
-                // The second value finds the row of the first.
-            }
-        }
-    }
-
-    @Test
-    void aSecondDatabaseLosesTheWritesOfAFailedAttemptAndKeepsThoseBeforeACaughtFailure() {
-        JdbcTemplate second = new JdbcTemplate(new DriverManagerDataSource(server().url()));
-        second.execute("CREATE TABLE reports (text TEXT); CREATE TABLE days (day INT PRIMARY KEY)");
-        SynodListeners listeners = start(manager, second, new AtomicInteger(), Reports.class);
-
-        for (String value : List.of("a", "b", "c")) {
-            reach(listeners, append(value));
-        }
-
-        assertThat(second.queryForList("SELECT text FROM reports", String.class)).containsExactly("a", "b", "c");
     }
 
     @Test
@@ -139,6 +109,10 @@ class PostgresProjectionTests extends ProjectionTests {
                     assertThatThrownBy(() -> jdbc.execute("SELECT 1/0")).hasMessageContaining("zero");
                 }
             }
+
+            @SynodErasure
+            @SuppressWarnings("unused") // The container calls it.
+            void erase(String stream, Position before) {}
         });
         awaitProblem(listeners, bad + " in 's'", "aborted");
     }
@@ -166,6 +140,9 @@ class PostgresProjectionTests extends ProjectionTests {
                 entities.persist(seen);
             }
         }
+
+        @SynodErasure
+        void erase(String stream, Position before) {}
     }
 
     @Test

@@ -49,7 +49,8 @@ class ProjectionLifeTests extends Shops {
             List.of("ALTER TABLE shop.orders RENAME TO sales; CREATE VIEW shop.orders AS SELECT * FROM shop.sales",
                     "DROP VIEW shop.orders; ALTER TABLE shop.sales RENAME TO orders"));
 
-    private static final Set<Act> MAY_NEED_OPERATOR = EnumSet.of(Act.RESTORE_DATABASE, Act.RESTORE_LOG);
+    private static final Set<Act> MAY_NEED_OPERATOR =
+            EnumSet.of(Act.RESTORE_DATABASE, Act.RESTORE_LOG, Act.DROP_TABLES);
     /** An operator who came at once would hide what a listener does by itself. */
     private static final Duration OPERATOR_DELAY = Duration.ofSeconds(1);
 

@@ -17,6 +17,8 @@ import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -54,6 +56,9 @@ class ProjectionTests extends Applications {
                 afterInsert.accept(entry.value());
             }
         }
+
+        @SynodErasure
+        void erase(String stream, Position before) {}
     }
 
     final class Clearing extends Projection {
@@ -228,13 +233,14 @@ class ProjectionTests extends Applications {
         assertThat(table()).isEqualTo("a");
     }
 
-    @Test
-    void anOutageParksNothing() {
+    @ParameterizedTest
+    @ValueSource(strings = {"57P01", "57014"})
+    void anOutageParksNothing(String state) {
         properties.put("park", 1);
         AtomicInteger calls = new AtomicInteger();
         afterInsert = _ -> {
             if (calls.incrementAndGet() < 3) {
-                throw new IllegalStateException(new SQLException("shutting down", "57P01"));
+                throw new IllegalStateException(new SQLException("shutting down or cancelled", state));
             }
         };
         reach(start(manager, new Projection()), append("a"));
@@ -293,7 +299,7 @@ class ProjectionTests extends Applications {
 
         listeners.stop();
         jdbc.batchUpdate("DELETE FROM seen", "DROP TABLE synod_consumers");
-        listeners.start();
+        listeners = start(manager, new Clearing());
         reach(listeners, append("d"));
         assertThat(table()).isEqualTo("abcd");
     }

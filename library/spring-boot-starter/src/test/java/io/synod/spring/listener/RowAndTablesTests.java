@@ -31,6 +31,9 @@ class RowAndTablesTests extends Shops {
         void on(String value) {
             MAILS.add(value);
         }
+
+        @SynodErasure
+        void erase(String stream, Position before) {}
     }
 
     record Repository(JdbcTemplate jdbc) {}
@@ -40,6 +43,9 @@ class RowAndTablesTests extends Shops {
         void on(String value) {
             repository.jdbc().update("INSERT INTO shop.orders (text) VALUES (?)", value);
         }
+
+        @SynodErasure
+        void erase(String stream, Position before) {}
     }
 
     @BeforeEach
@@ -60,13 +66,33 @@ class RowAndTablesTests extends Shops {
     }
 
     @Test
-    void aProjectionWithoutAResetMethodFillsANewDatabaseAndWarns() {
+    void aProjectionWithoutAResetMethodFillsANewDatabaseOnlyAfterAReset() {
         fill(new Orders());
         emptyDatabase();
         SynodListeners listeners = start(manager, jdbc, Repository.class, Service.class);
+        awaitProblem(listeners, "is missing", "no @SynodReset");
+        listeners.reset("c");
         reach(listeners, append("b"));
         assertThat(rows()).containsExactly("a", "b");
-        awaitHealth(listeners, "UP", "only if its tables were empty");
+    }
+
+    @Test
+    void tablesThatHaveLostTheirRowGetNoEventTwice() {
+        fill(new Orders());
+        jdbc.execute("DROP TABLE synod_consumers");
+        SynodListeners listeners = start(manager, new Orders());
+        awaitProblem(listeners, "is missing");
+        takeLastAdvice(listeners);
+        reach(listeners, append("b"));
+        assertThat(rows()).containsExactly("a", "b");
+    }
+
+    @Test
+    void aListenerWithAResetMethodRebuildsIfItStartsWithoutItsRow() {
+        fill(new Clearing());
+        jdbc.execute("DROP TABLE synod_consumers");
+        reach(start(manager, new Clearing()), append("b"));
+        assertThat(rows()).containsExactly("a", "b");
     }
 
     @Test
@@ -119,11 +145,14 @@ class RowAndTablesTests extends Shops {
 
     @ParameterizedTest
     @ValueSource(strings = {"TRUNCATE synod_consumers, shop.orders", "DROP TABLE synod_consumers"})
-    void aListenerWithAResetMethodRebuildsAfterTheLossOfItsRow(String loss) {
+    void aRunningListenerThatLosesItsRowRebuildsOnlyAfterAReset(String loss) {
         SynodListeners listeners = start(manager, new Clearing());
         reach(listeners, append("a"));
         jdbc.execute(loss);
-        reach(listeners, append("b"));
+        Position last = append("b");
+        awaitProblem(listeners, "has vanished");
+        listeners.reset("c");
+        reach(listeners, last);
         assertThat(rows()).containsExactly("a", "b");
     }
 
@@ -147,10 +176,14 @@ class RowAndTablesTests extends Shops {
     }
 
     @Test
-    void aPositionThatOutlivesCreateDropIsAWarning() {
+    void aPositionThatOutlivesCreateDropNeedsAReset() {
         properties.put("spring.jpa.hibernate.ddl-auto", "create-drop");
-        fill(new Orders());
-        awaitHealth(start(manager, new Orders()), "UP", "ddl-auto");
+        fill(new Clearing());
+        SynodListeners listeners = start(manager, new Clearing());
+        awaitProblem(listeners, "ddl-auto");
+        listeners.reset("c");
+        reach(listeners, append("b"));
+        assertThat(rows()).containsExactly("a", "b");
     }
 
     @Test

@@ -42,8 +42,9 @@ abstract class Shops extends Applications {
         JdbcTemplate through = jdbc;
         volatile Consumer<String> afterWrite = _ -> {};
 
-        @SynodListener(consumer = "${consumer:c}", streams = "s*", lease = "1s", revision = "${revision:}",
-                positionTable = "${table:}", startAt = "${start:}", parkAfter = "${park:}")
+        @SynodListener(consumer = "${consumer:c}", streams = {"s*", "${added:s*}"}, lease = "1s",
+                revision = "${revision:}", positionTable = "${table:}", startAt = "${start:}",
+                parkAfter = "${park:}")
         void on(List<StreamEntry<String>> entries) {
             for (StreamEntry<String> entry : entries) {
                 through.update("INSERT INTO shop.orders VALUES (?, ?, ?)", entry.streams().getFirst(),
@@ -51,6 +52,9 @@ abstract class Shops extends Applications {
                 afterWrite.accept(entry.value());
             }
         }
+
+        @SynodErasure
+        void erase(String stream, Position before) {}
     }
 
     class Clearing extends Orders {
@@ -62,7 +66,7 @@ abstract class Shops extends Applications {
     }
 
     class Erasing extends Clearing {
-        @SynodErasure
+        @Override
         void erase(String stream, Position before) {
             through.update("DELETE FROM shop.orders WHERE stream = ? AND (instance, 0) < (?, ?)", stream,
                     before.instance(), before.index());

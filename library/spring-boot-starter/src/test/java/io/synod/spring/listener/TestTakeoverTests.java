@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.Append;
 import io.synod.Codec;
+import io.synod.Position;
 import io.synod.Synod;
 import io.synod.embedded.EmbeddedSynod;
 import java.util.UUID;
@@ -36,6 +37,9 @@ class TestTakeoverTests extends Applications {
         void on(String value) {
             jdbc.update("INSERT INTO seen VALUES (?)", value);
         }
+
+        @SynodErasure
+        void erase(String stream, Position before) {}
     }
 
     final class Clearing extends Keeping {

@@ -1,6 +1,7 @@
 package io.synod.spring.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.Append;
 import io.synod.Codec;
@@ -13,7 +14,9 @@ import jakarta.persistence.Id;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +28,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
@@ -32,6 +36,7 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -111,6 +116,9 @@ class TransactionTests extends Applications {
                 jdbc.update("INSERT INTO seen VALUES (?)", name);
                 failTwice(calls);
             }
+
+            @SynodErasure
+            void erase(String stream, Position before) {}
         });
         for (String name : List.of("ann", "ann", "bob")) {
             log.stream("customer-" + name)
@@ -119,23 +127,112 @@ class TransactionTests extends Applications {
         }
 
         assertThat(table()).isEqualTo("ann bob");
-        assertThat(output).doesNotContain(WARNING, "may repeat a write");
+        assertThat(output).doesNotContain(WARNING);
+    }
+
+    class Calling {
+        private final BiConsumer<String, Position> method;
+
+        Calling(BiConsumer<String, Position> method) {
+            this.method = method;
+        }
+
+        @SynodListener(consumer = "c", streams = "s")
+        void on(String value, Position at) {
+            method.accept(value, at);
+        }
+
+        @SynodErasure
+        void erase(String stream, Position before) {}
     }
 
     @Test
-    void aListenerAppendsOnceUnderAKeyAndIsWarnedOfWithoutOne(CapturedOutput output) {
-        reach(start(manager, new Object() {
-            @SynodListener(consumer = "c", streams = "s")
-            void on(String order, Position at) {
-                log.append(Append.of(order).to("charges").withKey("charge-" + at)).join();
-                log.append(Append.of(order).to("repeated")).join();
-                failTwice(calls);
-            }
-        }), append("a"));
+    void aListenerAppendsOnceUnderAKeyOrAfterItsCommit(CapturedOutput output) {
+        SynodListeners listeners = start(manager, new Calling((order, at) -> {
+            log.append(Append.of(order).to("charges").withKey("charge-" + at)).join();
+            var _ = log.stream("stock").update("stock-" + at, _ -> Append.of(order));
+            var _ = log.aggregate("", String::concat).update("bonus", "bonus-" + at, _ -> Append.of(order));
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCommit() {
+                    log.append(Append.of(order).to("news")).join();
+                }
+            });
+            failTwice(calls);
+        }));
+        reach(listeners, append("a"));
+        listeners.stop();
 
-        assertThat(log.stream("charges").read().values()).hasSize(1);
-        assertThat(log.stream("repeated").read().values()).hasSize(3);
-        assertThat(output.getAll()).containsOnlyOnce(WARNING).contains("give the append a key");
+        assertThat(List.of("charges", "stock", "bonus", "news"))
+                .allSatisfy(stream -> assertThat(log.stream(stream).read().values()).containsExactly("a"));
+        assertThat(output).doesNotContain(WARNING);
+    }
+
+    @Test
+    void aListenerCannotAppendWithoutAKey() {
+        Runnable plain = () -> log.append(Append.of("x").to("charges")).join();
+        transactions.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        List<Runnable> ways = List.of(() -> transactions.executeWithoutResult(_ -> plain.run()),
+                () -> log.append("x").join(), () -> log.stream("charges").update(_ -> Append.of("x")).orElseThrow(),
+                () -> log.aggregate("", String::concat).update("charges", _ -> Append.of("x")).orElseThrow());
+        SynodListeners listeners = start(manager, new Calling((_, _) -> {
+            ways.forEach(way -> assertThatThrownBy(way::run).isInstanceOf(IllegalStateException.class));
+            plain.run();
+        }));
+        append("a");
+
+        awaitProblem(listeners, "the listener 'c' appends without an idempotency key");
+        assertThat(log.stream().read().values()).containsExactly("a");
+    }
+
+    /** In H2, TRUNCATE commits the open transaction. */
+    final class Truncating extends Calling {
+        final AtomicBoolean fails = new AtomicBoolean(true);
+
+        Truncating() {
+            super((value, _) -> jdbc.update("INSERT INTO seen VALUES (?)", value));
+            jdbc.execute("CREATE TABLE other (text VARCHAR(20))");
+        }
+
+        @SynodReset
+        void clear() {
+            jdbc.execute("TRUNCATE TABLE other");
+            assertThat(fails).as("the second table").isFalse();
+            jdbc.execute("TRUNCATE TABLE seen");
+        }
+    }
+
+    @Test
+    void aResetThatFailsAfterATruncateIsNeitherDoneNorTakenBack() {
+        Truncating listener = new Truncating();
+        SynodListeners listeners = start(manager, listener);
+        reach(listeners, append("a"));
+        listeners.reset("c");
+        until(() -> listeners.status("c").lastError() != null);
+        listeners.reset("c", synod.position().join());
+        awaitProblem(listeners, "cannot be taken back");
+        assertThat(table()).isEqualTo("a");
+
+        listener.fails.set(false);
+        listeners.reset("c");
+        reach(listeners, append("b"));
+        assertThat(table()).isEqualTo("a b");
+    }
+
+    @Test
+    void anEventThatFailsAfterATruncateDoesNotCountAsHandled() {
+        SynodListeners listeners = start(manager, new Calling((value, _) -> {
+            jdbc.execute("TRUNCATE TABLE seen");
+            assertThat(value).isNotEqualTo("bad");
+            jdbc.update("INSERT INTO seen VALUES (?)", value);
+        }));
+        reach(listeners, append("a"));
+        Position bad = append("bad");
+        awaitProblem(listeners, "a statement that commits by itself");
+
+        listeners.reset("c", bad.next());
+        reach(listeners, append("b"));
+        assertThat(table()).isEqualTo("b");
     }
 
     @EnableTransactionManagement
@@ -145,6 +242,9 @@ class TransactionTests extends Applications {
             events.publishEvent(name);
             failTwice(calls);
         }
+
+        @SynodErasure
+        void erase(String stream, Position before) {}
 
         @TransactionalEventListener
         void announce(String name) {
@@ -177,6 +277,9 @@ class TransactionTests extends Applications {
             write.accept(value + calls.get());
             failTwice(calls);
         }
+
+        @SynodErasure
+        void erase(String stream, Position before) {}
     }
 
     @Test
@@ -187,6 +290,11 @@ class TransactionTests extends Applications {
 
         assertThat(table()).isEqualTo("a2");
         assertThat(listeners.status("c").lastError()).isNull();
+    }
+
+    @Test
+    void aRetryableListenerWithoutAProxyDoesNotStart() {
+        assertThatThrownBy(() -> start(manager, new Retrying(_ -> {}))).hasMessageContaining("marked for retries");
     }
 
     @Entity(name = "seen")
@@ -226,25 +334,36 @@ class TransactionTests extends Applications {
     record Reports(Repository repository) {
         @SynodListener(consumer = "c", transactionManager = "${manager:}")
         void on(String value) {}
+
+        @SynodErasure
+        void erase(String stream, Position before) {}
     }
 
     @Test
-    void aListenerWithOnlyAnotherDatabaseIsNotCalledExactlyOnce(CapturedOutput output) {
-        SynodListeners listeners = start(manager, new JdbcTemplate(newDatabase()), Repository.class, Reports.class);
-        reach(listeners, append("a"));
-
-        assertThat(new ListenerHealthIndicator(listeners).health().toString()).contains("at-least-once");
-        assertThat(output).contains("may repeat a write to [bean1]");
-    }
-
-    @Test
-    void aListenerWithTwoDatabasesIsWarnedOfUnlessItNamesItsManager(CapturedOutput output) {
-        for (String named : List.of("bean0", "")) {
+    void aListenerWithOnlyAnotherDatabaseStartsOnlyWithoutATransaction() {
+        Object[] beans = {manager, new JdbcTemplate(newDatabase()), Repository.class, Reports.class};
+        for (String named : List.of("", "bean0")) {
             properties.put("manager", named);
-            var listeners = start(manager, jdbc, new JdbcTemplate(newDatabase()), Repository.class, Reports.class);
-
-            assertThat(listeners.status("c").isTransactional()).isTrue();
-            assertThat(output.getAll().contains("may repeat a write to [bean2]")).isEqualTo(named.isEmpty());
+            assertThatThrownBy(() -> start(beans)).hasMessageContaining("wired to [bean1]");
         }
+        properties.put("manager", "none");
+        assertThat(start(beans).status("c").isTransactional()).isFalse();
+    }
+
+    @Test
+    void withSeveralDataSourcesAListenerNamesItsManager() {
+        for (Object second : List.of(newDatabase(), new JdbcTemplate(newDatabase()))) {
+            Object[] beans = {manager, jdbc, second, Repository.class, Reports.class};
+            properties.clear();
+            assertThatThrownBy(() -> start(beans)).hasMessageContaining("several data sources");
+            properties.put("manager", "bean0");
+            assertThat(start(beans).status("c").isTransactional()).isTrue();
+        }
+    }
+
+    @Test
+    void aProxyOfTheDataSourceIsNoSecondOne() {
+        var proxy = new LazyConnectionDataSourceProxy(source);
+        reach(start(manager, source, proxy, jdbc, Repository.class, Reports.class), append("a"));
     }
 }
