@@ -8,7 +8,7 @@ if (!(Number(duration) > 0)) throw new Error(`SECONDS is '${duration}'; it must 
 /** @type {import('synod-client').Log<{ n: number, text: string }>} */
 const log = await connect(connection);
 const streams = [`bench-${crypto.randomUUID()}`];
-const { next: from } = await log.stream(...streams).read({ from: 'latest' });
+const from = await log.position();
 let count = 0;
 
 /**

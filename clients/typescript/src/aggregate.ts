@@ -1,15 +1,19 @@
 import { requireKnown, type Values } from './append.js';
 import { type Command, CommandCall, type CommandOptions, type Shared } from './command.js';
+import { requireNoKey } from './decision.js';
 import { RepeatedCommandError } from './errors.js';
+import { isImmutable } from './immutable.js';
 import type { Position } from './position.js';
-import { isPrimitive } from './state-copy.js';
 
 export interface AggregateOptions<S> {
-  /** The initial state of a stream of which any event is erased. Erased events are left out in either case. */
+  /**
+   * The initial state of a stream of which any event is erased; the events that are left are folded into it. Without
+   * it, the commands and reads of such a stream reject with a `LogGoneError`.
+   */
   readonly ifErased?: S;
   /**
-   * Copies a state, so that a command and a fold may change their argument. The default copies plain objects, arrays,
-   * Map, Set, Date and Uint8Array, and refuses other classes. Pass `(state) => state` for a state that nobody changes.
+   * Copies a state deeply, so that a command and a fold may change their argument. Without it, every state must be
+   * immutable. Pass `(state) => state` for states that are not frozen, but that nobody changes.
    */
   readonly copy?: ((state: S) => S) | undefined;
 }
@@ -60,9 +64,10 @@ export class Aggregate<S, T> {
     let result: R | undefined;
     const call = new CommandCall<S, T>(this.#shared, stream, async (state) => {
       const decision = await command(state);
+      requireNoKey(decision);
       requireKnown(decision, ['result', 'values']);
       result = decision.result;
-      call.givesStateAway = Object.is(result, state) && !isPrimitive(state);
+      call.givesStateAway = Object.is(result, state) && !isImmutable(state);
       return decision.values;
     }, options ?? {}, command === giveState);
     const position = await call.run();
@@ -71,8 +76,10 @@ export class Aggregate<S, T> {
   }
 
   /**
-   * Returns a stream's state, with every event that was acknowledged to any client before the call. An object then
-   * belongs to the caller, so an aggregate that copies nothing folds the stream again; {@link decide} avoids that.
+   * Returns a stream's state, with every event that was acknowledged to any client before the call. A mutable state
+   * then belongs to the caller, so an aggregate of `aggregateFrom` folds the stream again; {@link decide} avoids that.
+   *
+   * @throws LogGoneError if the stream has lost events to retention, or to an erasure and `ifErased` was not given
    */
   read(stream: string, options?: Pick<CommandOptions, 'signal'>): Promise<S> {
     return this.decide(stream, giveState, options);

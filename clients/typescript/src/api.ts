@@ -18,8 +18,9 @@ export {
 export type { Conflict } from './errors.js';
 export type { AggregateEvent } from './fold.js';
 export type { Follower, FollowOptions } from './follower.js';
+export type { History } from './history.js';
 export type { ConnectOptions, Log } from './log.js';
 export { Position } from './position.js';
-export type { Decide, History, ReadOptions, Stream, UpdateOptions } from './stream.js';
+export type { Decide, ReadOptions, Stream, UpdateOptions } from './stream.js';
 export type { ListOptions, StreamPage, StreamSummary } from './stream-list.js';
 export type { TokenSupplier } from './tokens.js';

@@ -1,6 +1,7 @@
 import { toBase64 } from './base64.js';
 import type { Codec } from './codec.js';
 import { InvalidRequestError, messageOf, OtherLogError } from './errors.js';
+import { requireErasureAsked } from './history.js';
 import { brand, isBytes, tagOf } from './identity.js';
 import { Position } from './position.js';
 
@@ -26,10 +27,13 @@ export function labeled<T>(value: T, labels: Labels): Labeled<T> {
   return new Labeled(value, labels);
 }
 
-/** The values of one atomic append, at most 1,000. */
+/** The values of one atomic append, at most 1,000. Either all of them have streams, or none has. */
 export type Values<T> = readonly (T | Labeled<T>)[];
 
-/** Holds if none of the streams has a value at or after `next`. A `History` is such a condition. */
+/**
+ * Holds if none of the streams has a value at or after `next`. A `History` is such a condition. If it has an erased
+ * value and nobody has read its `hasErased`, the append rejects with a `LogGoneError`.
+ */
 export interface Condition {
   readonly streams: readonly string[];
   readonly next: Position;
@@ -77,6 +81,10 @@ export function encodeAppend<T>(
     throw new InvalidRequestError('an append needs at least one value');
   }
   const common = encodeLabels(options);
+  if (!options.streams?.length && values.some(hasOwnStreams) && !values.every(hasOwnStreams)) {
+    throw new InvalidRequestError('the append mixes values with and without streams, and no reader of a stream would'
+      + " see the latter; label every value, or give the append the option 'streams'");
+  }
   let encoded = '';
   for (const each of values) {
     const members = each instanceof Labeled
@@ -88,6 +96,10 @@ export function encodeAppend<T>(
     encoded += encoded === '' ? `{${members}}` : `,{${members}}`;
   }
   return { values: encoded, count: values.length, conditions: encodeConditions(options, move) };
+}
+
+function hasOwnStreams(value: unknown): boolean {
+  return value instanceof Labeled && !!value.labels.streams?.length;
 }
 
 function encodeValue<T>(codec: Codec<T>, value: T): string {
@@ -123,7 +135,9 @@ function encodeLabels({ streams, headers }: Labels): string {
 export function encodeConditions({ ifUnchanged }: Conditions, move: Move | undefined): string {
   if (ifUnchanged === undefined && move === undefined) return '';
   const conditions = [ifUnchanged ?? []].flat();
-  const streams = conditions.flatMap(({ streams: names, next }) => {
+  const streams = conditions.flatMap((condition) => {
+    const { streams: names, next } = condition;
+    requireErasureAsked(condition, "ask the history's hasErased before you pass it as ifUnchanged");
     if (!(next instanceof Position)) throw new InvalidRequestError('a condition needs a Position as its next');
     return requireWholeNames(names).map((stream) => ({ stream, unchangedSince: next.place }));
   });
@@ -171,13 +185,17 @@ export function requireNames(names: readonly string[]): readonly string[] {
 
 /** Refuses a selection of streams that cannot be a condition, and so would protect nothing. */
 export function requireWholeNames(names: readonly string[], caller = 'a condition'): readonly string[] {
-  // A learner takes each line of a name for a name or a prefix of its own.
-  if (requireNames(names).length === 0 || names.some((name) => /^$|\*$|\p{Cc}/u.test(name))) {
+  if (requireNames(names).length === 0 || !names.every(isWholeName)) {
     throw new InvalidRequestError(
       `${caller} needs streams with whole names, and no prefix, control character or the whole log`,
     );
   }
   return names;
+}
+
+/** A learner takes each line of a name for a name or a prefix of its own. */
+export function isWholeName(name: string): boolean {
+  return !/^$|\*$|\p{Cc}/u.test(name);
 }
 
 export function isText(text: unknown): text is string {

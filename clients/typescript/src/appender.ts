@@ -4,7 +4,7 @@ import type { Cluster } from './cluster.js';
 import { InvalidRequestError, NotSubmittedError, UnavailableError } from './errors.js';
 import { Position } from './position.js';
 import { GrantError } from './problems.js';
-import { onAbort } from './signals.js';
+import { onAbort, pause } from './signals.js';
 import { notSubmitted, Submitter, unknownOutcome } from './submitter.js';
 
 /** The service's limit for one append. */
@@ -24,6 +24,8 @@ interface Call {
   readonly key: string | undefined;
   readonly signal: AbortSignal | undefined;
   readonly deadline: number;
+  /** What must have ended before the call is sent. */
+  readonly hold: Promise<unknown> | undefined;
   state: 'waiting' | 'sent' | 'aborted';
   forget: (() => void) | undefined;
   resolve(position: Position): void;
@@ -49,6 +51,9 @@ export class Appender {
   #bytes = 0;
   #room: { promise: Promise<void>; resolve(): void } | undefined;
   #closing: Promise<void> | undefined;
+  #hold: Promise<unknown> | undefined;
+  /** Present from a failure until the next turn of the event loop. */
+  #reported: Promise<unknown> | undefined;
   #calls = 0;
   #pending = 0;
   readonly #flushes = new Set<{ readonly upTo: number; left: number; resolve(): void }>();
@@ -71,11 +76,13 @@ export class Appender {
     return new Promise((resolve, reject) => {
       const deadline = this.cluster.deadline();
       const call: Call = {
-        number: ++this.#calls, append, key, signal, deadline, state: 'waiting', forget: undefined, resolve, reject,
+        number: ++this.#calls, append, key, signal, deadline, hold: this.#hold, state: 'waiting', forget: undefined,
+        resolve, reject,
       };
       if (signal !== undefined) {
         call.forget = onAbort(signal, () => {
           reject(call.state === 'sent' ? unknownOutcome(signal.reason) : notSubmitted(signal.reason));
+          this.noteFailure();
           call.state = 'aborted';
         });
       }
@@ -87,6 +94,21 @@ export class Appender {
         if (!this.#hasBatchUnderWay) void this.#sendBatches();
       }
     });
+  }
+
+  /** Sends the appends that are called from now on only after some work has ended, in whichever way. */
+  holdUntil(work: Promise<unknown>): void {
+    const hold = this.#hold = Promise.allSettled([this.#hold, work]).then(() => {
+      if (this.#hold === hold) this.#hold = undefined;
+    });
+  }
+
+  /**
+   * Makes `flush` and `close` last until the runtime has reported a rejection that nobody handles. Node does that only
+   * between two turns of its event loop, so a program that exits right after those calls would hide the failure.
+   */
+  noteFailure(): void {
+    this.#reported ??= pause(0, undefined).then(() => this.#reported = undefined);
   }
 
   get isClosing(): boolean {
@@ -109,9 +131,11 @@ export class Appender {
   }
 
   /** Waits for the outcomes of the appends so far. */
-  flush(): Promise<void> {
-    if (this.#pending === 0) return Promise.resolve();
-    return new Promise((resolve) => this.#flushes.add({ upTo: this.#calls, left: this.#pending, resolve }));
+  async flush(): Promise<void> {
+    if (this.#pending > 0) {
+      await new Promise<void>((resolve) => this.#flushes.add({ upTo: this.#calls, left: this.#pending, resolve }));
+    }
+    await this.#reported;
   }
 
   /** Takes no more appends, and waits for the outcomes of the others. */
@@ -155,6 +179,9 @@ export class Appender {
 
   /** Sends calls as one append, and settles them. */
   async #send(taken: readonly Call[]): Promise<void> {
+    // The hold of a call includes those of all earlier calls.
+    const hold = taken.at(-1)?.hold;
+    if (hold !== undefined) await hold;
     const now = loopTime();
     const calls = taken.filter((call) => this.#begin(call, now));
     const first = calls[0];
@@ -180,6 +207,7 @@ export class Appender {
         await this.#send(calls.slice(calls.length >> 1));
         return;
       }
+      this.noteFailure();
       for (const call of calls) {
         call.reject(error);
         this.#release(call);
@@ -193,7 +221,8 @@ export class Appender {
       call.state = 'sent';
       return true;
     }
-    call.reject(notSubmitted(new UnavailableError('earlier appends had no outcome until the timeout')));
+    call.reject(notSubmitted(new UnavailableError('earlier calls had no outcome until the timeout')));
+    this.noteFailure();
     this.#release(call);
     return false;
   }

@@ -1,6 +1,7 @@
 import { loopTime } from './clock.js';
 import { AuthError, InvalidRequestError, SynodError } from './errors.js';
 import { type Attempt, Failover, type Limits } from './failover.js';
+import { Position } from './position.js';
 import { bodyOf, Failure, TokenError } from './problems.js';
 import { pause, unlessAborted } from './signals.js';
 import type { Tokens } from './tokens.js';
@@ -132,6 +133,12 @@ export class Cluster {
     if (log === undefined || instance === undefined) throw new Failure('lost', 'the answer is not one of Synod');
     if (log === NO_LOG) throw new Failure('busy', 'the log has not begun yet');
     return { log, instance };
+  }
+
+  /** Returns the position after all that was acknowledged before the call. */
+  async end(limits: Limits): Promise<Position> {
+    const { log, instance } = await this.call('read', limits, (origin, abort) => this.readIndex(origin, abort));
+    return Position.of(log, instance + 1, 0);
   }
 
   /** Gets a page of what a host has delivered, which needs no quorum. */

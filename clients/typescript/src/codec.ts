@@ -1,4 +1,5 @@
-import { parseAndWarn, stringifyExactly } from './exact-json.js';
+import { parseExactly, stringifyExactly } from './exact-json.js';
+import { isBytes, tagOf } from './identity.js';
 
 /** Converts between the application's values and the bytes in the log. */
 export interface Codec<T> {
@@ -10,23 +11,28 @@ export interface Codec<T> {
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
+function refuse(rule: string, value: unknown): never {
+  throw new TypeError(`the codec ${rule}, but got the type ${tagOf(value)}`);
+}
+
 /** Stores strings as UTF-8. */
 export const text: Codec<string> = {
-  encode: (value) => value,
+  encode: (value) => typeof value === 'string' ? value : refuse('text takes only a string', value),
   decode: (data) => utf8.decode(data),
 };
 
 /** Stores bytes as they are. */
 export const bytes: Codec<Uint8Array> = {
-  encode: (value) => value,
+  encode: (value) => isBytes(value) ? value : refuse('bytes takes only a Uint8Array', value),
   decode: (data) => data,
 };
 
 /**
- * Stores what `JSON.stringify` makes of a value. It refuses to lose content, such as that of a Map, and warns once if
- * reading rounds a 64-bit integer. Decoded values are not checked against any type.
+ * Stores what `JSON.stringify` makes of a value. It refuses to lose content, such as that of a Map, and to round a
+ * stored number, such as a 64-bit id. An object with `toJSON`, such as a Date, comes back as the result of that method.
+ * Decoded values are not checked against any type.
  */
 export const json: Codec<unknown> = {
   encode: stringifyExactly,
-  decode: (data) => parseAndWarn(utf8.decode(data)),
+  decode: (data) => parseExactly(utf8.decode(data)),
 };

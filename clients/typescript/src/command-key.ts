@@ -47,13 +47,10 @@ export class CommandKey {
     if (typeof text !== 'string') throw new InvalidRequestError('a key must be a string');
   }
 
-  /** Records the key in the first value that a repeat will read. */
-  stamp<T>(placed: readonly Labeled<T>[]): Labeled<T>[] {
-    const offset = placed.findIndex(({ labels }) => labels.streams?.some((name) => this.streams.includes(name)));
-    const first = placed[offset];
-    if (!first) throw new InvalidRequestError('a command with a key must write a value to a stream that it has read');
-    const headers = { ...first.labels.headers, [HEADER]: `${this.text} ${offset} ${this.#nonce}` };
-    return placed.with(offset, new Labeled(first.value, { ...first.labels, headers }));
+  /** Records the key in the first value that a repeat will read, which has `offset` values before it in its append. */
+  stamp<T>({ value, labels }: Labeled<T>, offset: number): Labeled<T> {
+    const headers = { ...labels.headers, [HEADER]: `${this.text} ${offset} ${this.#nonce}` };
+    return new Labeled(value, { ...labels, headers });
   }
 
   /**

@@ -178,10 +178,10 @@ export class CommandCall<S, T> {
 
   async #decide(on: KeptState<S>, permit: Permit): Promise<[EncodedAppend, S] | undefined> {
     this.#countDecision();
-    const { cluster, fold } = this.shared;
+    const { fold } = this.shared;
     const { name } = this.#stream;
     this.#decision = permit.decide(() => this.command(fold.copy ? fold.copy(on.state) : on.state)).then((values) => {
-      const append = encodeDecision(cluster, fold.codec, [name], values ?? [], this.options, this.#key);
+      const append = encodeDecision(fold.codec, [name], values ?? [], this.options, this.#key);
       return append && [append, fold.after(on.state, name, append)];
     });
     const decided = await this.#decision.catch(() => undefined);

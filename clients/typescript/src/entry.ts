@@ -1,8 +1,8 @@
 import { fromBase64 } from './base64.js';
 import type { Codec } from './codec.js';
 import { DecodeError, messageOf } from './errors.js';
+import { isPrimitive } from './immutable.js';
 import { Position } from './position.js';
-import { isPrimitive } from './state-copy.js';
 
 /** A value of the log, with what the log knows about it. */
 export interface Entry<T> {

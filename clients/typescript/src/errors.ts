@@ -24,7 +24,7 @@ export class ConflictError extends SynodError {
   }
 }
 
-/** Retention has dropped a part of the log that the call needs, or that part is lost at every learner. */
+/** The call needs values that retention has dropped, that are erased, or that are lost at every learner. */
 export class LogGoneError extends SynodError {
   static { brand(this, 'LogGoneError'); }
   override name = 'LogGoneError';

@@ -5,6 +5,7 @@ import { noteKeys } from './command-key.js';
 import type { Page } from './cursor.js';
 import { dataOf, decodeEntry, type Entry, type RawEntry } from './entry.js';
 import { InvalidRequestError, isOutdated } from './errors.js';
+import { erasedFrom } from './history.js';
 import type { KeptState } from './kept-stream.js';
 import type { Position } from './position.js';
 
@@ -25,7 +26,10 @@ export interface Source<S> {
 
 /** How the states of an aggregate follow from events. Only one page of events is in memory at a time. */
 export class Fold<S, T> {
-  /** @param copy without it, states are folded in place, and only from events that are in the log */
+  /**
+   * @param copy returns a state that may be changed, or an immutable state itself. Without it, states are folded in
+   *   place, and only from events that are in the log
+   */
   constructor(
     readonly codec: Codec<T>,
     private readonly initial: () => S,
@@ -39,7 +43,7 @@ export class Fold<S, T> {
    * checks that the events can be decoded, since a conflict could not be undone.
    */
   after(state: S, stream: string, append: EncodedAppend): S {
-    // The fold of an aggregate that copies gets only the value.
+    // The fold of `Log.aggregate` gets only the value.
     const events = eventsOf(stream, append)
       .map((raw) => ({ value: this.codec.decode(dataOf(raw)) }) as AggregateEvent<T>);
     return this.copy ? events.reduce((own, event) => this.#step(own, event), this.copy(state)) : state;
@@ -58,7 +62,7 @@ export class Fold<S, T> {
 
   /**
    * Folds what follows a kept state, or else the whole stream. It begins again after a loss to an erasure, a restore
-   * or retention, and at the first erased event if erased streams have a state of their own.
+   * or retention. At the first erased event it begins again with the state for erased streams, or else throws.
    */
   async read(source: Source<S>, kept?: KeptState<S>, ifErased?: () => S): Promise<KeptState<S>> {
     const askedAt = tick();
@@ -76,6 +80,9 @@ export class Fold<S, T> {
         throw error;
       });
       if (!page || (kept && !continues(page, kept))) return this.read(source);
+      if (page.hasErased && this.ifErased === undefined) {
+        throw erasedFrom([source.stream], "give the aggregate the option 'ifErased', the state of such a stream");
+      }
       if (page.hasErased && mayRestart) return this.read(source, undefined, this.ifErased);
       hasErased ||= page.hasErased;
       if (copy && page.values.length > 0) [state, copy] = [copy(state), undefined];

@@ -1,3 +1,5 @@
+import type { Appender } from './appender.js';
+import { loopTime } from './clock.js';
 import type { Cluster } from './cluster.js';
 import type { Codec } from './codec.js';
 import { Cursor, type Start } from './cursor.js';
@@ -6,7 +8,11 @@ import { InvalidRequestError, type UnavailableError } from './errors.js';
 import { Position } from './position.js';
 
 export interface FollowOptions {
-  /** Where to begin. The default is the beginning of the log, with a `LogGoneError` if retention has dropped it. */
+  /**
+   * Where to begin. The default is the beginning of the log, with a `LogGoneError` if retention has dropped it.
+   * For `'latest'`, the call of `follow` asks for the end of the log, and later appends of the same log wait for the
+   * answer. If no host can be reached, or none answers within 5 s, the loop throws an `UnavailableError`.
+   */
   readonly from?: Start | undefined;
   /** Ends the iteration, without an error. */
   readonly signal?: AbortSignal | undefined;
@@ -25,17 +31,26 @@ const STALE_MILLIS = 5000;
  */
 export class Follower<T> implements AsyncIterable<Entry<T>> {
   #next: Position | undefined;
+  /** Sets `#next` to where the log ended when the follower was made. */
+  readonly #started: Promise<void> | undefined;
   #currentAt = -Infinity;
   #isRunning = false;
 
   /** @internal */
   constructor(
     private readonly cluster: Cluster,
+    appender: Appender,
     private readonly codec: Codec<T>,
     private readonly streams: readonly string[],
     private readonly options: FollowOptions,
   ) {
     if (options.from instanceof Position) this.#next = options.from;
+    if (options.from !== 'latest') return;
+    // An end that is found after an outage would lie behind the values that others have appended during the outage.
+    const deadline = loopTime() + Math.min(cluster.timeout, STALE_MILLIS);
+    this.#started = cluster.end({ deadline, signal: options.signal, failsFast: true })
+      .then((end) => void (this.#next = end));
+    appender.holdUntil(this.#started);
   }
 
   /** Where a new follower would continue; undefined until a learner has answered, unless `from` is a position. */
@@ -52,9 +67,12 @@ export class Follower<T> implements AsyncIterable<Entry<T>> {
     const { from, signal, onCurrent, onUnavailable } = this.options;
     this.cluster.closed.throwIfAborted();
     if (this.#isRunning) throw new InvalidRequestError('another loop iterates over this follower');
-    const cursor = new Cursor(this.cluster, this.streams, from, this.#next);
     this.#isRunning = true;
     try {
+      await this.#started?.catch((error: unknown) => {
+        if (!signal?.aborted && !this.cluster.closed.aborted) throw error;
+      });
+      const cursor = new Cursor(this.cluster, this.streams, from, this.#next);
       for (let page; (page = await cursor.pageUntilStopped(signal, onUnavailable));) {
         if (!cursor.isCurrent) this.#currentAt = -Infinity;
         for (const raw of page.values) {

@@ -1,7 +1,8 @@
 import { type Address, parseAddress } from './address.js';
 import { Aggregate, type AggregateOptions } from './aggregate.js';
 import {
-  type AppendOptions, encodeAppend, isText, LABELS, requireKnown, requireNames, requireWholeNames, type Values,
+  type AppendOptions, encodeAppend, isText, isWholeName, LABELS, requireKnown, requireNames, requireWholeNames,
+  type Values,
 } from './append.js';
 import type { Appender } from './appender.js';
 import { Cluster } from './cluster.js';
@@ -13,10 +14,10 @@ import {
 } from './erasure.js';
 import { InvalidRequestError } from './errors.js';
 import { type AggregateEvent, Fold } from './fold.js';
+import { requireImmutable } from './immutable.js';
 import type { Position } from './position.js';
 import { NoSuchServiceError } from './problems.js';
 import { StateCache } from './state-cache.js';
-import { checkedCopier } from './state-copy.js';
 import { Stream } from './stream.js';
 import { type ListOptions, listStreams, type StreamPage } from './stream-list.js';
 import { Tokens, type TokenSupplier } from './tokens.js';
@@ -108,6 +109,7 @@ export class Log<T> {
       requireKnown(options, APPEND_OPTIONS);
       return this.#appender.append(encodeAppend(this.#codec, values, options), options.key, options.signal);
     } catch (error) {
+      this.#appender.noteFailure();
       return Promise.reject(error instanceof Error ? error : new InvalidRequestError(String(error)));
     }
   }
@@ -120,24 +122,63 @@ export class Log<T> {
     return this.#appender.ready();
   }
 
-  /** Resolves once every earlier append has its outcome. It never rejects: a failure goes to the append's promise. */
+  /**
+   * Resolves once every earlier append has its outcome. It never rejects: a failure goes to the append's promise. If
+   * nobody handles that promise, the runtime reports an unhandled rejection before this call resolves.
+   */
   flush(): Promise<void> {
     return this.#appender.flush();
   }
 
-  /** Selects up to 16 streams. A name that ends in `*` selects all with that prefix, and no name the whole log. */
-  stream(...names: string[]): Stream<T> {
-    return new Stream(this.#cluster, this.#appender, this.#queues, this.#codec, requireNames(names));
+  /**
+   * Returns the end of the log. It lies after every append that was acknowledged to any client before the call, and
+   * before every append that is made after the call has resolved.
+   *
+   * @throws UnavailableError
+   */
+  async position(options: { readonly signal?: AbortSignal | undefined } = {}): Promise<Position> {
+    requireKnown(options, ['signal']);
+    return this.#cluster.end({ deadline: this.#cluster.deadline(), signal: options.signal });
   }
 
   /**
-   * Selects 1 to 16 streams by their exact names. Use it for names that are made of input, because it never takes a
-   * name as a prefix.
+   * Selects up to 16 streams by their exact names, or the whole log if there is no name.
    *
-   * @throws InvalidRequestError if there is no name, or if a name ends in `*`, as that of no stream does
+   * @throws InvalidRequestError for a name that no stream has: it is empty, ends in `*` or has a control character
+   */
+  stream(...names: string[]): Stream<T> {
+    const wrong = requireNames(names).find((name) => !isWholeName(name));
+    if (wrong !== undefined) {
+      throw new InvalidRequestError(`${JSON.stringify(wrong)} is not the name of a stream, since it is empty, ends in *`
+        + ' or has a control character; for a prefix, use streamsWithPrefix');
+    }
+    return this.#select(names);
+  }
+
+  /**
+   * Selects all streams whose names begin with one of 1 to 16 prefixes. The empty prefix selects every stream.
+   *
+   * @throws InvalidRequestError if there is no prefix, or if one ends in `*` or has a control character
+   */
+  streamsWithPrefix(...prefixes: string[]): Stream<T> {
+    if (requireNames(prefixes).length === 0 || !prefixes.every((prefix) => prefix === '' || isWholeName(prefix))) {
+      throw new InvalidRequestError('streamsWithPrefix needs at least one prefix, and takes each without a * at its end'
+        + ' and without control characters');
+    }
+    return this.#select(prefixes.map((prefix) => `${prefix}*`));
+  }
+
+  /**
+   * Like {@link stream}, but needs at least one name.
+   *
+   * @deprecated Use {@link stream}, which takes only exact names too.
    */
   streamNamed(...names: string[]): Stream<T> {
     return this.stream(...requireWholeNames(names, 'streamNamed'));
+  }
+
+  #select(patterns: readonly string[]): Stream<T> {
+    return new Stream(this.#cluster, this.#appender, this.#queues, this.#codec, patterns);
   }
 
   /**
@@ -146,7 +187,8 @@ export class Log<T> {
    *
    * @param initial makes a new state for a stream without events
    * @param evolve returns the state after an event. It may change its argument, and should have no other effects
-   * @param options `ifErased` takes the place of `initial` for a stream of which any event is erased
+   * @param options `ifErased` takes the place of `initial` for a stream of which any event is erased. Without
+   *   it, the commands and reads of such a stream reject with a `LogGoneError`
    */
   aggregateFrom<S>(
     initial: () => S, evolve: (state: S, event: AggregateEvent<T>) => S,
@@ -161,20 +203,23 @@ export class Log<T> {
   }
 
   /**
-   * Returns an aggregate that gives its functions copies of the state. Commands without keys that wait for one stream
-   * share an append, and an event that cannot be folded is not written. Prefer {@link aggregateFrom}: a copy has no
-   * getters, and is not identical to any constant.
+   * Returns an aggregate whose states are immutable, or are copied by the option `copy`. Commands without keys that
+   * wait for one stream share an append, and an event that cannot be folded is not written.
    *
    * @param initial the state of a stream without events
-   * @param evolve returns the state after an event. It may change its argument, and should have no other effects
+   * @param evolve returns the state after an event, and should have no effects. With `copy` it may change its argument
+   * @throws InvalidRequestError without `copy`, if a state is not a primitive, a position, or a frozen array or plain
+   *   object of such values. A command or a read rejects likewise if `evolve` returns such a state
    */
   aggregate<S>(initial: S, evolve: (state: S, event: T) => S, options: AggregateOptions<S> = {}): Aggregate<S, T> {
     requireKnown(options, ['ifErased', 'copy']);
-    const { ifErased, copy = checkedCopier<S>() } = options;
+    const { ifErased, copy = requireImmutable } = options;
     const maker = (state: S) => () => copy(state);
     const erased = ifErased === undefined ? undefined : maker(copy(ifErased));
+    // A state may begin as null, and become an object with the first event.
+    const checked = options.copy ? evolve : (state: S, event: T) => requireImmutable(evolve(state, event));
     return this.#aggregateOf(
-      new Fold(this.#codec, maker(copy(initial)), erased, (state, { value }) => evolve(state, value), copy));
+      new Fold(this.#codec, maker(copy(initial)), erased, (state, { value }) => checked(state, value), copy));
   }
 
   #aggregateOf<S>(fold: Fold<S, T>): Aggregate<S, T> {
@@ -229,7 +274,11 @@ export class Log<T> {
     return awaitErasure(this.#cluster, position, options);
   }
 
-  /** Returns the consumer of that name. It reads the streams that {@link stream} would select. */
+  /**
+   * Returns the consumer of that name.
+   *
+   * @param streams up to 16 patterns. One that ends in `*` selects all streams with that prefix, and none the whole log
+   */
   consumer(name: string, streams: readonly string[] = [], options: ConsumerOptions = {}): Consumer<T> {
     if (!isText(name) || !/^\P{Cc}+$/u.test(name) || new TextEncoder().encode(name).length > 255) {
       throw new InvalidRequestError("a consumer's name must have 1 to 255 bytes of UTF-8, without control characters");
@@ -240,7 +289,8 @@ export class Log<T> {
 
   /**
    * Waits for the outcomes of all appends, and closes the connections. Followers and consumers end. A consumer stores
-   * the position that it has reached, and is released if its handler returns within 1 s.
+   * the position that it has reached, and is released if its handler returns within 1 s. As with {@link flush}, a
+   * failure of an append that nobody handles is reported before the call resolves.
    */
   async close(): Promise<void> {
     await this.#work.close();

@@ -8,35 +8,17 @@ import { CommandKey, noteKeys } from './command-key.js';
 import type { Page, Start } from './cursor.js';
 import { encodeDecision, encodeUnchanged } from './decision.js';
 import { type Decoded, decodeEntry, type Entry } from './entry.js';
-import { ConflictError, isOutdated, LogGoneError, NotSubmittedError, UnknownOutcomeError } from './errors.js';
+import {
+  ConflictError, InvalidRequestError, isOutdated, LogGoneError, NotSubmittedError, UnknownOutcomeError,
+} from './errors.js';
 import { Follower, type FollowOptions } from './follower.js';
+import { type History, historyOf, requireErasureAsked } from './history.js';
 import { Position } from './position.js';
 import { KeyReusedError } from './problems.js';
 import { HistoryReader } from './raw-history.js';
 import { readLast } from './read-last.js';
 import { conflictPauseMillis, pause } from './signals.js';
 import { Permit, type Queues } from './update-queue.js';
-
-/** What streams held when they were read, oldest first. As `ifUnchanged`, it requires that they still hold that. */
-export interface History<T> {
-  /** The names that were read. */
-  readonly streams: readonly string[];
-  readonly entries: readonly Entry<T>[];
-  /** The values of the entries that are not erased. */
-  readonly values: readonly T[];
-  /** The position up to which the log was searched. A later read can continue there. */
-  readonly next: Position;
-  /**
-   * False if retention may have dropped earlier values of these streams, which only `from: 'earliest'` allows. Every
-   * read sets it.
-   */
-  readonly isComplete?: boolean;
-  /**
-   * Whether a value of these streams is erased, also by the erasure of another stream that had the value. Every read
-   * sets it. A host of 0.4.0 makes it true as soon as the log has any erasure.
-   */
-  readonly hasErased?: boolean;
-}
 
 export interface ReadOptions {
   /**
@@ -53,6 +35,9 @@ export type UpdateOptions = ReadOptions & Pick<CommandOptions, 'headers' | 'key'
 /** Returns the values to append; none or undefined to append nothing. */
 export type Decide<T> = (history: History<T>) => Values<T> | undefined | PromiseLike<Values<T> | undefined>;
 
+const ERASED_REMEDY = "let the function ask the history's hasErased first, or pass { from: 'earliest' } to decide on"
+  + ' what is left';
+
 /** The values of some streams, or of the whole log. */
 export class Stream<T> {
   /** @internal */
@@ -61,8 +46,23 @@ export class Stream<T> {
     private readonly appender: Appender,
     private readonly queues: Queues,
     private readonly codec: Codec<T>,
+    /** The names, and the prefixes with a `*` at their ends; none for the whole log. */
     readonly names: readonly string[],
   ) {}
+
+  /**
+   * Selects the values of this selection and of another one, such as some names and a prefix, at most 16 together.
+   *
+   * @throws InvalidRequestError if the other selection is of another `Log`
+   */
+  and(other: Stream<T>): Stream<T> {
+    if (other.cluster !== this.cluster) {
+      throw new InvalidRequestError('and needs the result of stream or streamsWithPrefix of the same log');
+    }
+    const isWholeLog = this.names.length === 0 || other.names.length === 0;
+    const names = isWholeLog ? [] : [...new Set([...this.names, ...other.names])];
+    return new Stream(this.cluster, this.appender, this.queues, this.codec, names);
+  }
 
   /**
    * Reads up to the end of the log, into memory. The result has every append that was acknowledged to any client
@@ -91,14 +91,16 @@ export class Stream<T> {
   /** Returns an iterable that catches up, and then follows the log through failures of hosts. */
   follow(options: FollowOptions = {}): Follower<T> {
     requireKnown(options, ['from', 'signal', 'onCurrent', 'onUnavailable']);
-    return new Follower(this.cluster, this.codec, this.names, options);
+    return new Follower(this.cluster, this.appender, this.codec, this.names, options);
   }
 
   /**
    * Reads the streams, and appends what `decide` returns on the condition that they are unchanged. After a conflict it
    * calls `decide` again with the longer history, so `decide` should have no effects. A value goes to all the streams,
-   * unless it is `labeled` with streams of its own. `decide` gets a history that retention has cut only with
-   * `from: 'earliest'`.
+   * unless it is `labeled` with streams of its own. At least one value must go to a stream that was read.
+   *
+   * With `from: 'earliest'`, `decide` decides on what retention and erasures have left. Otherwise a cut history is
+   * refused, and so is one with an erased value unless `decide` has read its `hasErased`.
    *
    * The decision that counts has seen every value that was acknowledged to any client before this call, and no value
    * whose erasure was. An earlier attempt may see an outdated history. Updates of one stream take turns. A repeat under
@@ -106,6 +108,7 @@ export class Stream<T> {
    *
    * @returns the position of the first value; undefined if `decide` returned none
    * @throws RepeatedCommandError if the first update under the `key` is erased, or lies before the history
+   * @throws LogGoneError if the history is refused for what it has lost; nothing is written
    * @throws ConflictError if conflicts go on for the connection's timeout; any error of a read, an append or `decide`
    */
   async update(decide: Decide<T>, options: UpdateOptions = {}): Promise<Position | undefined> {
@@ -124,8 +127,14 @@ export class Stream<T> {
       let known = await reader.read(mayLag, from, firstDeadline);
       const deadline = loopTime() + leftMillis;
       const decoded: Decoded<T> = new WeakMap();
-      const decideOn = async (history: Page) => encodeDecision(this.cluster, this.codec, this.names,
-        await permit.decide(() => decide(this.#decode(history, decoded))) ?? [], options, key);
+      const decideOn = async (page: Page) => {
+        const history = this.#decode(page, decoded);
+        const values = await permit.decide(() => decide(history)).finally(() => {
+          // What the function has thrown may also be due to the missing values.
+          if (from !== 'earliest') requireErasureAsked(history, ERASED_REMEDY);
+        });
+        return encodeDecision(this.codec, this.names, values ?? [], options, key);
+      };
       let decision: Promise<EncodedAppend | undefined> | undefined;
       let declinedOn: Page | undefined;
       for (let conflicts = 0; ; known = await reader.refresh(known, mayLag && conflicts < 2 && loopTime() < deadline)) {
@@ -165,6 +174,6 @@ export class Stream<T> {
   #decode({ values: raw, next, isComplete, hasErased }: Page, decoded?: Decoded<T>): History<T> {
     const entries = raw.map((each) => decodeEntry(this.codec, next.log, each, decoded));
     const values = entries.filter(({ erased }) => !erased).map(({ value }) => value);
-    return { streams: [...this.names], entries, values, next, isComplete, hasErased };
+    return historyOf({ streams: [...this.names], entries, values, next, isComplete }, hasErased);
   }
 }

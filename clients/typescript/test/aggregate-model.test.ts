@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { isImmutable } from '../src/immutable.js';
 import { RepeatedCommandError } from '../src/node.js';
 import { mockCluster, range } from './mock.js';
 
@@ -13,7 +14,6 @@ function compare<S>(
   const show = (state: S) => JSON.stringify([view(state)]);
   for (const form of isCopyable ? ['aggregateFrom', 'aggregate'] : ['aggregateFrom']) {
     test(`${form} answers as a plain fold of ${kind}, with SEED=${SEED}`, async (t) => {
-      t.mock.method(console, 'warn', () => undefined);
       let seed = Buffer.from(kind + form).reduce((sum, byte) => sum + byte, SEED * 10_000);
       const draw = (bound: number) => (seed = seed * 48_271 % 2_147_483_647) % bound;
       const { mock, a, open } = await mockCluster(t);
@@ -25,8 +25,10 @@ function compare<S>(
         if (foldFailures-- > 0) throw new Error('fold');
         return next;
       };
+      const copy = isImmutable(initial()) ? undefined : (state: S) => structuredClone(state);
       const clients = [await open<number>(), await open<number>()].map((log) => form === 'aggregate'
-        ? log.aggregate(initial(), fold) : log.aggregateFrom(initial, (state, { value }) => fold(state, value)));
+        ? log.aggregate(initial(), fold, { copy })
+        : log.aggregateFrom(initial, (state, { value }) => fold(state, value)));
       const keys: (string | undefined)[] = [];
 
       const call = async () => {
@@ -75,7 +77,7 @@ compare('a frozen list', true, () => Object.freeze([0]), (list, event) => Object
 compare('a map', true, () => new Map<number, number>(), (map, event) => map.set(map.size, event), (map) => [...map]);
 compare('a date', true, () => new Date(0), (date, event) => (date.setTime(date.getTime() + event), date));
 compare('a class', false, () => new Counter(), (counter, event) => counter.add(event));
-compare('constants', false, () => EVEN, (parity) => parity === EVEN ? ODD : EVEN, (parity) => parity === EVEN);
+compare('constants', true, () => EVEN, (parity) => parity === EVEN ? ODD : EVEN, (parity) => parity === EVEN);
 compare('a function', false, () => () => 0, (sum, event) => () => sum() + event, (sum) => sum());
 compare('a getter', false, () => ({ sum: 0, get twice() { return 2 * this.sum; } }),
   (state, event) => (state.sum += event, state));

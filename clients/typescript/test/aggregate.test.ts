@@ -4,7 +4,6 @@ import {
   type AggregateOptions, ConflictError, json, labeled, NotSubmittedError, UnavailableError, UnknownOutcomeError,
 } from '../src/node.js';
 import { StateCache } from '../src/state-cache.js';
-import { copyState } from '../src/state-copy.js';
 import { mockCluster, range, until } from './mock.js';
 
 const count = (state: unknown[]) => [state.length];
@@ -19,7 +18,7 @@ async function start(t: TestContext, options: AggregateOptions<unknown[]> = {}, 
     state.push(event);
     if (event === 'poison') throw new Error('no such event');
     return state;
-  }, options);
+  }, { copy: (state) => [...state], ...options });
   await lists.update('s', count);
   cluster.a.reads.length = cluster.a.appends.length = 0;
   return { ...cluster, lists, folded };
@@ -149,13 +148,33 @@ test('the cache drops the stream that was used longest ago', () => {
   assert.deepEqual([cache.of('0') === first, cache.of('1') === second], [true, false]);
 });
 
-test('a copy is deep and exact, or names the remedy', () => {
-  const inner = JSON.parse('{"__proto__":[1]}') as object;
-  const state = { inner, map: new Map([[1, inner]]), set: new Set([[new Date(1), new Uint8Array(1)]]) };
-  const copy = copyState(state);
-  assert.deepEqual(copy, state);
-  assert.ok(copy.inner !== inner && copy.map.get(1) === copy.inner);
-  assert.throws(() => copyState([new AbortController()]), /AbortController.*'copy'/);
+test('without a function that copies, a state that can be changed is refused', async (t) => {
+  const { mock, open } = await mockCluster(t);
+  const log = await open();
+  const { freeze } = Object;
+  const refusal = { name: 'InvalidRequestError', message: /aggregateFrom.*'copy'/ };
+  for (const state of [
+    {}, [], () => 0, freeze({ lines: [] }), freeze([freeze({ inner: {} })]), freeze(new Map()), freeze(new Date()),
+    freeze({ get now() { return Date.now(); } }),
+  ]) {
+    assert.throws(() => log.aggregate<unknown>(state, (same) => same), refusal);
+    assert.throws(() => log.aggregate<unknown>(0, (same) => same, { ifErased: state }), refusal);
+  }
+  const late = log.aggregate<unknown[] | null>(null, (list, event) => [...list ?? [], event]);
+  await assert.rejects(late.update('s', () => [1]), refusal);
+  assert.deepEqual(mock.values, []);
+  mock.add(1, 's');
+  await assert.rejects(late.read('s'), refusal);
+});
+
+test('an immutable state is never copied, so it may be a constant', async (t) => {
+  const log = await (await mockCluster(t)).open();
+  const open = Object.freeze({ since: await log.position(), tags: Object.freeze(['new']) });
+  const closed = Object.freeze({});
+  const accounts = log.aggregate<object>(open, () => closed);
+  const close = () => accounts.update('s', (state) => state === closed ? [] : ['closed']);
+  assert.deepEqual([!!await close(), await close()], [true, undefined]);
+  assert.equal(await accounts.read('other'), open);
 });
 
 test('after a conflict, the update of a stream decodes only what is new or changeable', async (t) => {

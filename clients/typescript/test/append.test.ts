@@ -147,7 +147,7 @@ test('a wrong or oversized append fails alone', async (t) => {
 test('what is no append is refused before it is sent', async (t) => {
   const { a, open } = await mockCluster(t);
   const log = await open();
-  const history = await log.stream('a*').read();
+  const history = await log.streamsWithPrefix('a').read();
   for (const append of [
     log.append(undefined), log.append(1n), log.appendAll([]), log.appendAll('ab' as never),
     log.append(1, { stream: 'a' } as never), log.append(1, { streams: 'a' as never }),
@@ -158,6 +158,19 @@ test('what is no append is refused before it is sent', async (t) => {
   ].map((each) => assert.rejects(each, InvalidRequestError))) await append;
   await assert.rejects((await open({ codec: text })).append('\ud800'), /surrogate/);
   assert.deepEqual(a.appends, []);
+});
+
+test('an append has streams for all of its values or for none', async (t) => {
+  const { mock, open } = await mockCluster(t);
+  const log = await open();
+  const own = labeled(1, { streams: ['a'] });
+  for (const bare of [0, labeled(0, { headers: { by: 'ann' } }), labeled(0, { streams: [] })]) {
+    await assert.rejects(log.appendAll([bare, own]), { name: 'InvalidRequestError', message: /with and without/ });
+  }
+  await log.appendAll([0, own], { streams: ['b'] });
+  await log.appendAll([own, own]);
+  await log.appendAll([2, labeled(3, { headers: { by: 'ann' } })]);
+  assert.deepEqual(mock.values, [0, 1, 1, 1, 2, 3]);
 });
 
 test('values keep their bytes and their labels', async (t) => {

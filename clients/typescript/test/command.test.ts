@@ -14,13 +14,15 @@ const repeatAt = (position: Position | undefined) => ({ name: 'RepeatedCommandEr
 type Form = (log: Log<number>, evolve?: typeof push<number>) => Aggregate<number[], number>;
 const made: Form = (log, evolve = push) =>
   log.aggregateFrom<number[]>(() => [], (list, { value }) => evolve(list, value), { ifErased: () => [-1] });
-const copied: Form = (log, evolve = push) => log.aggregate<number[]>([], evolve, { ifErased: [-1] });
+const copied: Form = (log, evolve = push) =>
+  log.aggregate<number[]>([], evolve, { ifErased: [-1], copy: (list) => [...list] });
 
 type Update = (decide: () => Values<number> | Promise<Values<number>>, key: string | null)
   => Promise<Position | undefined>;
 const updateOf = (log: Log<number>, form: Form | undefined): Update => {
   const lists = form?.(log);
-  return (decide, key) => lists ? lists.update('s', decide, { key }) : log.stream('s').update(decide, { key });
+  return (decide, key) => lists ? lists.update('s', decide, { key })
+    : log.stream('s').update(decide, { key, from: 'earliest' });
 };
 
 for (const [name, form] of Object.entries({ made, copied, stream: undefined })) {
@@ -125,23 +127,18 @@ test('no event is folded into a state that a slow function or a reader holds', a
   assert.deepEqual(await lists.read('s'), [1, 2, 3]);
 });
 
-test('a copy that differs is refused, and one in doubt gets one warning', async (t) => {
-  const warn = t.mock.method(console, 'warn', () => undefined);
+test('a key inside a decision is refused, since the call takes it', async (t) => {
   const { mock, open } = await mockCluster(t);
-  const log = await open();
-  mock.add(1, 's');
-  const reaching = (state: unknown) => log.aggregate<unknown>(0, () => state);
-  await reaching({ list: [1], map: new Map([[1, new Date()]]), bytes: new Uint8Array(1) }).read('s');
-  assert.equal(warn.mock.callCount(), 0);
-  const order = { lines: [] as unknown[], get count() { return this.lines.length; } };
-  const doubted: unknown[] = [
-    order, Object.assign([], { more: 1 }), Object.create({ limit: 1 }), Object.defineProperty({}, 'hidden', {}),
-    Object.freeze({ open: true }), { status: {} }, new Array(2),
-  ];
-  for (const each of doubted.map(reaching)) await Promise.all([each.read('s'), each.read('s')]);
-  assert.equal(warn.mock.calls.filter((call) => call.arguments.join().includes('aggregateFrom')).length, 7);
-  const orders = log.aggregate(order, (state, line) => (state.lines.push(line), state));
-  for (const stream of ['s', 'empty']) await assert.rejects(orders.read(stream), /'count' is wrong.*aggregateFrom/);
-  await assert.rejects(reaching(new AbortController()).read('s'), /InvalidRequestError.*aggregateFrom/);
+  const log = await open<number>();
+  const refusal = { name: 'InvalidRequestError', message: /give the option 'key'/ };
+  const decision = { result: 0, values: [1], key: 'k' };
+  await assert.rejects(made(log).decide('s', () => decision), refusal);
+  await assert.rejects(log.stream('s').update(() => decision as never), refusal);
+  await made(log).decide('s', () => ({ result: 0, values: [2] }), { key: 'k' });
+  assert.deepEqual(mock.values, [2]);
+});
+
+test('aggregateFrom refuses a state in place of a function', async (t) => {
+  const log = await (await mockCluster(t)).open();
   assert.throws(() => log.aggregateFrom(0 as never, () => 0), InvalidRequestError);
 });

@@ -11,14 +11,18 @@ const push = (list: unknown[], event: unknown) => (list.push(event), list);
 const count = (values: readonly unknown[]) => [values.length];
 const echo = (values: readonly unknown[]) => [values.join()];
 
+const COPIED = { copy: (list: unknown[]) => [...list], ifErased: [] };
+
 const FORMS: Record<string, (log: Log<unknown>) => Update> = {
-  stream: (log) => (decide, key, stream = 's') => log.stream(stream).update(({ values }) => decide(values), { key }),
+  stream: (log) => (decide, key, stream = 's') =>
+    log.stream(stream).update(({ values }) => decide(values), { key, from: 'earliest' }),
   copied: (log) => {
-    const lists = log.aggregate<unknown[]>([], push);
+    const lists = log.aggregate<unknown[]>([], push, COPIED);
     return (decide, key, stream = 's') => lists.update(stream, decide, { key });
   },
   'in place': (log) => {
-    const lists = log.aggregateFrom<unknown[]>(() => [], (list, { value }) => push(list, value));
+    const lists = log.aggregateFrom<unknown[]>(() => [], (list, { value }) => push(list, value),
+      { ifErased: () => [] });
     return (decide, key, stream = 's') => lists.update(stream, decide, { key });
   },
 };
@@ -181,7 +185,7 @@ test('a shared append is guarded if one of its commands began after the last con
   const { mock, a, open } = await mockCluster(t);
   mock.erasureMark = 1;
   mock.add('secret', 's');
-  const lists = (await open()).aggregate<unknown[]>([], push);
+  const lists = (await open()).aggregate<unknown[]>([], push, COPIED);
   let late: Promise<unknown> | undefined;
   a.onAppend = (write) => {
     const outcome = write();

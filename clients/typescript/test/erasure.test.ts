@@ -32,7 +32,7 @@ test('an erased stream is empty, and can be updated', async (t) => {
   const log = await open();
   await log.append(7, { streams: ['s'] });
   await log.erase('s');
-  await log.stream('s').update(({ values }) => [values.length]);
+  await log.stream('s').update(({ hasErased, values }) => hasErased ? [values.length] : []);
   assert.deepEqual((await log.stream('s').read()).values, [0]);
 });
 

@@ -45,6 +45,17 @@ for (const [way, body, status] of [
   });
 }
 
+for (const [failure, append] of [
+  ['the log', "log.append(1, { streams: ['a*'] })"], ['the codec', 'log.append(NaN)'],
+] as const) {
+  test(`an exit after close hides no append that ${failure} has refused, unless the program handles it`, async (t) => {
+    const [unseen, seen] = await Promise.all(['', '.catch(() => {})']
+      .map((handler) => run(t, `${append}${handler}; await log.close(); process.exit(0);`)));
+    assert.match(unseen?.said ?? '', /InvalidRequestError/);
+    assert.deepEqual([unseen?.end, seen?.end, seen?.said], [1, 0, '']);
+  });
+}
+
 test('a signal is left to a listener of the application', async (t) => {
   const { mock, end } = await run(t,
     `process.once('SIGTERM', () => log.close().then(() => setTimeout(process.exit, 50, 7))); ${APPEND} ${KILL}`);

@@ -312,11 +312,12 @@ export class MockHost {
     if (log.isOther(query.get('log'), from)) return { problem: 'other-log' };
     if (from.instance < this.first) return { problem: 'gone' };
     const names = query.getAll('stream');
+    const isSelected = ({ streams = [] }: Value) => names.some((name) =>
+      name.endsWith('*') ? streams.some((each) => each.startsWith(name.slice(0, -1))) : streams.includes(name));
     const found = log.entries.filter((entry) => isAtOrAfter(entry, from) && entry.instance <= last
-      && (names.length === 0 || names.some((name) => !entry.erased && entry.streams?.includes(name))));
+      && (names.length === 0 || (!entry.erased && isSelected(entry))));
     const knows = this.knowsLosses;
-    const selected = log.entries
-      .filter(({ streams }) => names.length === 0 || names.some((name) => streams?.includes(name)));
+    const selected = log.entries.filter((entry) => names.length === 0 || isSelected(entry));
     const marks = knows && this.knowsMarks && names.length > 0 && {
       erasureMark: log.erasureMark, lastStreamErasure: Math.max(0, ...selected.map(({ erasedAt = 0 }) => erasedAt)),
     };

@@ -76,23 +76,72 @@ test('a read says what its own streams have lost, and an older host what the log
   await log.erase('user');
   a.first = b.first = 3;
   const losses = async (name: string) => {
-    const { isComplete, hasErased } = await log.streamNamed(name).read({ from: 'earliest' });
+    const { isComplete, hasErased } = await log.stream(name).read({ from: 'earliest' });
     return [isComplete, hasErased];
   };
   assert.deepEqual(await Promise.all(['old', 'seat', 'new'].map(losses)),
     [[false, false], [true, true], [true, false]]);
-  assert.ok(await log.streamNamed('new').update(() => ['changed']));
-  await assert.rejects(log.streamNamed('old').update(() => ['changed']), LogGoneError);
+  assert.ok(await log.stream('new').update(() => ['changed']));
+  await assert.rejects(log.stream('old').update(() => ['changed']), LogGoneError);
   a.knowsLosses = b.knowsLosses = false;
   assert.deepEqual(await losses('new'), [false, true]);
 });
 
-test('an exact name is never a prefix', async (t) => {
+test('a name is never a prefix', async (t) => {
   const log = await (await mockCluster(t)).open();
-  for (const names of [[], ['order-*'], ['order-*\nx']]) {
-    assert.throws(() => log.streamNamed(...names), InvalidRequestError);
-    await assert.rejects(log.stream(...names).update(() => []), InvalidRequestError);
+  for (const name of ['order-*', 'order-*\nx', '']) {
+    assert.throws(() => log.stream('a', name), { name: 'InvalidRequestError', message: /streamsWithPrefix/ });
   }
+  for (const prefixes of [[], ['order-*'], ['a\nb']]) {
+    assert.throws(() => log.streamsWithPrefix(...prefixes), InvalidRequestError);
+  }
+  for (const view of [log.stream(), log.streamsWithPrefix('order-')]) {
+    await assert.rejects(view.update(() => []), InvalidRequestError);
+  }
+  // eslint-disable-next-line @typescript-eslint/no-deprecated
+  const named = (...names: string[]) => log.streamNamed(...names).names;
+  assert.deepEqual(named('a'), ['a']);
+  assert.throws(() => named(), InvalidRequestError);
+});
+
+test('prefixes and names are selected together', async (t) => {
+  const { mock, open } = await mockCluster(t);
+  const [log, other] = [await open(), await open()];
+  for (const name of ['order-1', 'a*b', 'order-2', 'a*bc']) mock.add(name, name);
+  mock.add('none');
+  const orders = log.streamsWithPrefix('order-');
+  const views = [orders, orders.and(log.stream('a*b')), log.streamsWithPrefix(''), orders.and(log.stream())];
+  assert.deepEqual(await Promise.all(views.map(async (view) => (await view.read()).values.join())),
+    ['order-1,order-2', 'order-1,a*b,order-2', 'order-1,a*b,order-2,a*bc', 'order-1,a*b,order-2,a*bc,none']);
+  assert.throws(() => orders.and(other.stream('a')), InvalidRequestError);
+});
+
+test('a follower from the latest position begins at its call, and not with its loop', async (t) => {
+  const { mock, a, open } = await mockCluster(t);
+  const log = await open();
+  await log.append('old');
+  // The question for the end of the log takes a second, in which the open WebSocket would take the append.
+  a.cutOffAt = mock.last;
+  const follower = log.stream().follow({ from: 'latest' });
+  await log.append('own');
+  mock.add('foreign');
+  const seen: unknown[] = [];
+  void collect(follower, seen);
+  await until(() => follower.isCurrent);
+  assert.deepEqual(seen, ['own', 'foreign']);
+});
+
+test('a follower from the latest position throws if an outage hides where that was', async (t) => {
+  const { mock, a, b, open } = await mockCluster(t);
+  const log = await open();
+  a.kill();
+  b.kill();
+  const follower = log.stream().follow({ from: 'latest', signal: AbortSignal.timeout(3000) });
+  await assert.rejects(collect(follower, []), UnavailableError);
+  mock.add('missed');
+  await b.start();
+  await assert.rejects(collect(follower, []), UnavailableError);
+  await collect(log.stream().follow({ from: 'latest', signal: AbortSignal.abort() }), []);
 });
 
 test('a value that cannot be decoded is named, and can be skipped', async (t) => {

@@ -34,7 +34,7 @@ test('no decision rests on what another client erased before the call', async (t
   a.log.add('secret', 's');
   a.cutOffAt = a.log.last;
   mock.erase({ stream: 's' });
-  assert.deepEqual(await seenBy(log, () => []), [[]]);
+  assert.deepEqual(await seenBy(log, () => [], { from: 'earliest' }), [[]]);
 });
 
 for (const fault of ['behindAt', 'cutOffAt'] as const) {
@@ -138,8 +138,7 @@ test('without a quorum a decision that appends nothing fails', async (t) => {
 });
 
 for (const kind of ['update', 'aggregate']) {
-  test(`an ${kind} that writes past its stream is warned of once`, async (t) => {
-    const warn = t.mock.method(console, 'warn', () => undefined);
+  test(`an ${kind} that writes past its stream is refused`, async (t) => {
     const { mock, open } = await mockCluster(t);
     const log = await open();
     const update = (...values: unknown[]) => kind === 'update'
@@ -148,10 +147,8 @@ for (const kind of ['update', 'aggregate']) {
     await update();
     await update(labeled(0, { streams: ['guest'] }), 1);
     await update(labeled(2, { streams: ['guest', 'seat'] }));
-    assert.equal(warn.mock.callCount(), 0);
-    await update(labeled(3, { streams: ['guest'] }));
-    await update(labeled(4, { streams: ['guest'] }));
-    assert.deepEqual([mock.values, warn.mock.callCount()], [range(5), 1]);
-    assert.match(String(warn.mock.calls[0]?.arguments[1]), /"seat".*only to other streams/);
+    await assert.rejects(update(labeled(3, { streams: ['guest'] })),
+      { name: 'InvalidRequestError', message: /"seat".*only to other streams/ });
+    assert.deepEqual(mock.values, range(3));
   });
 }

@@ -7,40 +7,55 @@ import { mockCluster } from './mock.js';
 
 const decode = (text: string | Uint8Array) => synod.json.decode(Buffer.from(text));
 
+class Hidden {
+  readonly #cents = 1;
+  get cents() { return this.#cents; }
+}
+
+class Order {
+  id = 7;
+  describe = () => `order ${this.id}`;
+}
+
 test('json refuses to lose content', () => {
   for (const x of [
     NaN, -Infinity, 1n, new Map([[1, 2]]), new Set([1]).values(), new Error('e'), new Date(NaN), [() => 1],
     Float32Array.of(NaN), new DataView(new ArrayBuffer(1)),
-    Promise.resolve(), runInNewContext('new Set([1])') as unknown,
+    Promise.resolve(), runInNewContext('new Set([1])') as unknown, [undefined], new Array(1), Uint8Array.of(1),
+    Object.assign(new Error('e'), { code: 7 }), () => 1, Symbol(), Object.assign([], { named: 1 }), new Hidden(),
+    Object(NaN) as unknown,
   ]) assert.throws(() => synod.json.encode({ x }), TypeError);
 });
 
-test('json keeps what it can hold', (t) => {
-  t.mock.method(console, 'warn', () => assert.fail('nothing is rounded'));
-  const kept = [2 ** 53, 2 ** 60, 1e300, 0.1 + 0.2, 0, null, '"9007199254740993'];
+test('json keeps what it can hold', () => {
+  const kept = [2 ** 53, 2 ** 60, 1e300, 0.1 + 0.2, 5e-324, 0, null, '"9007199254740993', '\ud800', {}, []];
   assert.deepEqual(decode(synod.json.encode(kept)), kept);
   assert.equal(synod.json.encode({ at: new Date(0), none: undefined }), '{"at":"1970-01-01T00:00:00.000Z"}');
 });
 
-for (const [index, text] of ['9007199254740993', '["\\\\",-1152921504606846976]', '1e999'].entries()) {
-  test(`json reads ${text}, and warns once`, async (t) => {
-    const warn = t.mock.method(console, 'warn', () => undefined);
-    // Each copy of the module has its own first warning.
-    const copy = await import(`../src/exact-json.js?${index}`) as { parseAndWarn(text: string): unknown };
-    copy.parseAndWarn(text);
-    copy.parseAndWarn(text);
-    assert.equal(warn.mock.callCount(), 1);
-    assert.deepEqual(decode(text), JSON.parse(text));
-  });
-}
+test('json refuses to round a stored number', () => {
+  for (const text of [
+    '9007199254740993', '["\\\\",-1152921504606846976]', '1e999', '1e-999', '9007199254740993.0',
+    '9.007199254740993E15', '123456789.123456789123', `0.${'3'.repeat(200)}`,
+  ]) assert.throws(() => decode(text), /would round.*codec of your own/, text);
+});
 
-test('json writes empty cells, typed arrays and the members of an error', (t) => {
-  const warn = t.mock.method(console, 'warn', () => undefined);
-  assert.equal(synod.json.encode([undefined, Float32Array.of(1, 2), Object.assign(new Error(), { code: 7 })]),
-    '[null,{"0":1,"1":2},{"code":7}]');
-  assert.equal(warn.mock.callCount(), 0);
-  assert.equal(synod.json.encode(Object.assign(new Error('e'), { code: 7 })), '{"code":7}');
-  assert.match(String(warn.mock.calls[0]?.arguments[0]), /without its message/);
+test('json reads numbers as other languages print them', () => {
+  for (const text of [
+    '9007199254740992', '0.10000000000000001', '19.990000000000000000', '1.9999999999999998E23', '1.0E-300', '4.9E-324',
+    '0.00000000000000000000', '-1798765432.123456', '100000000000000000000000',
+  ]) assert.equal(decode(text), JSON.parse(text));
+});
+
+test('json writes the members of an instance, and plain objects of another realm', () => {
+  const error = Object.assign(new Error(), { code: 7 });
+  assert.equal(synod.json.encode([new Order(), error, Object.create(null), runInNewContext('({})')]),
+    '[{"id":7},{"code":7},{},{}]');
+});
+
+test('text and bytes refuse the values of each other', () => {
+  assert.throws(() => synod.text.encode(Uint8Array.of(1) as never), /only a string/);
+  assert.throws(() => synod.bytes.encode('a' as never), /only a Uint8Array/);
 });
 
 test('bytes, also of another realm, are stored as they were at the call', async (t) => {
