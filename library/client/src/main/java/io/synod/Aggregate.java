@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,33 +58,17 @@ public final class Aggregate<S, T> {
     }
 
     /**
-     * Works as {@link #ifErasedFrom} does, with a state that is copied.
+     * Works as {@link #ifErasedFrom} does, with a state that is shared or copied as the initial one is.
      *
      * @throws IllegalStateException if {@link Log#aggregateFrom} has made this aggregate
+     * @throws IllegalArgumentException if the aggregate takes only immutable states, and this state is none
      */
     public Aggregate<S, T> ifErased(S initial) {
-        requireCopying("use ifErasedFrom");
-        Objects.requireNonNull(initial, "the state of an erased stream is null");
-        return ifErasedFrom(() -> initial);
-    }
-
-    /**
-     * Returns an aggregate that copies states by a function. Each command and each fold gets a copy, so that it may
-     * change its argument. By default the library copies all that a replicated object may hold, and shares immutable
-     * records. Pass {@code state -> state} for a large state that nobody changes.
-     *
-     * @throws IllegalStateException if {@link Log#aggregateFrom} has made this aggregate
-     */
-    public Aggregate<S, T> copiedBy(UnaryOperator<S> copy) {
-        requireCopying("leave copiedBy out");
-        Objects.requireNonNull(copy, "copy");
-        return new Aggregate<>(log, new Fold<>(fold.initial(), fold.ifErased(), fold.evolve(), copy, fold.codec()));
-    }
-
-    private void requireCopying(String remedy) {
         if (fold.isInPlace()) {
-            throw new IllegalStateException("an aggregate of aggregateFrom copies no state; " + remedy);
+            throw new IllegalStateException("an aggregate of aggregateFrom changes its states; use ifErasedFrom");
         }
+        S own = fold.handOut(Objects.requireNonNull(initial, "the state of an erased stream is null"));
+        return ifErasedFrom(() -> own);
     }
 
     /**
@@ -102,7 +85,7 @@ public final class Aggregate<S, T> {
      *     any other value only to its own.
      * @return the position of the command's first value; empty if it writes nothing
      * @throws LogGoneException also if an event of the stream is erased, unless {@link #ifErasedFrom} was given
-     * @throws IllegalArgumentException also if the state cannot be {@linkplain #copiedBy copied}
+     * @throws IllegalArgumentException also if the aggregate takes only immutable states, and the fold returns another
      */
     public Optional<Position> update(String stream, Function<? super S, Append<? extends T>> decide) {
         return update(stream, null, decide);

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AggregateCall<S, T> {
 
-    /** Only an aggregate that copies folds events before they are written, and its fold sees no position. */
+    /** Only an aggregate of {@code Log.aggregate} folds events before they are written, and its fold sees no position. */
     private static final Position UNWRITTEN = Position.of(LogId.UNKNOWN, 1, 0);
 
     private final Aggregate<S, T> aggregate;
@@ -75,7 +75,7 @@ final class AggregateCall<S, T> {
         Position at = update(state -> {
             Decision<R, T> decision = Objects.requireNonNull(decide.apply(state), "a command has returned null");
             last.set(decision);
-            if (decision.result() == state && !log.updates().copies().isImmutable(state)) {
+            if (decision.result() == state && !log.updates().immutables().isImmutable(state)) {
                 command.takeState();
             }
             return decision.append();

@@ -2,7 +2,7 @@ package io.synod;
 
 import io.synod.answer.ErasureList;
 import io.synod.internal.Failure;
-import io.synod.internal.aggregate.CopyCheck;
+import io.synod.internal.aggregate.ImmutableValues;
 import io.synod.internal.append.Appender;
 import io.synod.internal.read.ConsumerClient;
 import io.synod.internal.read.ErasureClient;
@@ -40,6 +40,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -244,18 +245,34 @@ public final class Log<T> {
     }
 
     /**
-     * Returns an aggregate that {@linkplain Aggregate#copiedBy copies} its states. Prefer {@link #aggregateFrom}, since
-     * a copy may behave otherwise than its original. Here an event that cannot be folded is not written, and commands
-     * that wait for one stream share an append, unless they have a key, a move or a condition.
+     * Returns an aggregate of immutable states, which its commands share. Unlike with {@link #aggregateFrom}, an event
+     * that cannot be folded is not written, and commands that wait for one stream share an append, unless they have a
+     * key, a move or a condition.
      *
-     * @param initial the state of a stream without events, which must not be changed afterwards
-     * @param evolve returns the state after an event, and depends on nothing else. It may change its argument, and runs
-     *     on the threads of commands
+     * @param initial the state of a stream without events. Every state must be immutable by its type: a number, a text,
+     *     a time, an enum, or a record or an {@code Optional} of such values
+     * @param evolve returns the state after an event, and depends on nothing else. It runs on the threads of commands
+     * @throws IllegalArgumentException if the initial state has another type, such as a record with a list. A command
+     *     throws the same if {@code evolve} returns such a state
      */
     public <S> Aggregate<S, T> aggregate(S initial, BiFunction<S, ? super T, S> evolve) {
+        ImmutableValues immutables = updates.immutables();
+        return aggregate(immutables.require(initial), (state, event) -> immutables.require(evolve.apply(state, event)),
+                immutables::require);
+    }
+
+    /**
+     * Works as {@link #aggregate(Object, BiFunction)} does, with states of any type. Each decision and each fold gets a
+     * copy, so it may change its argument.
+     *
+     * @param initial the state of a stream without events, which must not be changed afterwards
+     * @param copy returns a state that shares no part with its argument that a function changes. Pass
+     *     {@code state -> state} if no function changes a state
+     */
+    public <S> Aggregate<S, T> aggregate(S initial, BiFunction<S, ? super T, S> evolve, UnaryOperator<S> copy) {
         Objects.requireNonNull(initial, Fold.NO_STATE);
         return new Aggregate<>(this, new Fold<S, T>(() -> initial, null,
-                (state, event) -> evolve.apply(state, event.value()), new CopyCheck(updates.copies())::copyOf, codec));
+                (state, event) -> evolve.apply(state, event.value()), Objects.requireNonNull(copy, "copy"), codec));
     }
 
     LogPages pages(List<String> streams) {

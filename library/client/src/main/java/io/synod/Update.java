@@ -1,6 +1,6 @@
 package io.synod;
 
-import io.synod.internal.aggregate.ValueCopies;
+import io.synod.internal.aggregate.ImmutableValues;
 import io.synod.internal.aggregate.WrittenKeys;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.SeenLog;
@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class Update<T> {
 
     /** What the updates of one {@link Synod} share. */
-    record Shared(SeenLog seen, ValueCopies copies,
+    record Shared(SeenLog seen, ImmutableValues immutables,
             UpdateQueue<UpdateMachine.Known<StreamEntry<byte[]>>> queue) {
 
         Shared() {
-            this(new SeenLog(), new ValueCopies(), new UpdateQueue<>(Duration.ofSeconds(1), Duration.ofSeconds(5)));
+            this(new SeenLog(), new ImmutableValues(), new UpdateQueue<>(Duration.ofSeconds(1), Duration.ofSeconds(5)));
         }
     }
 
@@ -212,7 +212,7 @@ final class Update<T> {
         for (StreamEntry<byte[]> one : entries) {
             int at = all.size();
             boolean isKept = at < lastRead.size() && lastRead.get(at) == one
-                    && log.updates().copies().isImmutable(lastDecoded.get(at).value());
+                    && log.updates().immutables().isImmutable(lastDecoded.get(at).value());
             all.add(isKept ? lastDecoded.get(at) : new StreamEntry<>(one.position(), one.time(), one.streams(),
                     one.headers(), log.codec().decode(one.value().clone())));
         }

@@ -36,7 +36,6 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -87,11 +86,11 @@ class AggregateFoldTests {
 
     private record Cart(List<String> lines, Map<String, Integer> counts) {}
 
-    record Kind<S>(String name, boolean isCopied, Supplier<S> initial, BiFunction<S, String, S> evolve,
+    record Kind<S>(String name, boolean isImmutable, Supplier<S> initial, BiFunction<S, String, S> evolve,
             Function<S, Object> shown) {
 
-        static <S> Kind<S> changing(String name, boolean isCopied, Supplier<S> initial, BiConsumer<S, String> change) {
-            return new Kind<>(name, isCopied, initial, (state, event) -> {
+        static <S> Kind<S> changing(String name, Supplier<S> initial, BiConsumer<S, String> change) {
+            return new Kind<>(name, false, initial, (state, event) -> {
                 change.accept(state, event);
                 return state;
             }, state -> state);
@@ -119,21 +118,23 @@ class AggregateFoldTests {
         return Stream.of(new Kind<String>("text", true, () -> "", String::concat, text -> text),
                 new Kind<Sum>("record", true, () -> new Sum(0, Optional.empty()),
                         (sum, event) -> new Sum(sum.total() + Long.parseLong(event), Optional.of(event)), sum -> sum),
-                new Kind<int[]>("array", true, () -> new int[10], (counts, event) -> {
+                new Kind<Optional<String>>("optional", true, Optional::empty, (_, event) -> Optional.of(event),
+                        last -> last),
+                new Kind<int[]>("array", false, () -> new int[10], (counts, event) -> {
                     counts[Integer.parseInt(event)]++;
                     return counts;
                 }, Arrays::toString),
-                Kind.<List<String>>changing("list", true, ArrayList::new, List::add),
-                Kind.<Set<String>>changing("sorted", true, () -> new TreeSet<>(Comparator.reverseOrder()), Set::add),
-                Kind.<Cart>changing("nested", true, () -> new Cart(new ArrayList<>(), new TreeMap<>()), (cart, one) -> {
+                Kind.<List<String>>changing("list", ArrayList::new, List::add),
+                Kind.<Set<String>>changing("sorted", () -> new TreeSet<>(Comparator.reverseOrder()), Set::add),
+                Kind.<Cart>changing("nested", () -> new Cart(new ArrayList<>(), new TreeMap<>()), (cart, one) -> {
                     cart.lines().add(one);
                     cart.counts().merge(one, 1, Integer::sum);
                 }),
-                new Kind<Show>("view of what never changes", true, Show::new,
+                new Kind<Show>("view of what never changes", false, Show::new,
                         (show, seat) -> new Show().after(show.view + seat), show -> show.view),
                 new Kind<Show>("view", false, Show::new, Show::after, show -> show.view),
-                Kind.<Queue<String>>changing("heap", false, PriorityQueue::new, Queue::add),
-                Kind.<Box<List<String>>>changing("generic", false, () -> new Box<>(new ArrayList<>()),
+                Kind.<Queue<String>>changing("heap", PriorityQueue::new, Queue::add),
+                Kind.<Box<List<String>>>changing("generic", () -> new Box<>(new ArrayList<>()),
                         (box, event) -> box.content().add(event)),
                 new Kind<Supplier<String>>("function", false, () -> () -> "",
                         (before, event) -> () -> before.get() + event, Supplier::get));
@@ -147,16 +148,31 @@ class AggregateFoldTests {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    <S> void aCopiedStateIsRightOrRefused(Kind<S> kind) {
-        Aggregate<S, String> aggregate = log.aggregate(kind.initial().get(), kind.evolve());
-        if (kind.isCopied()) {
-            compare(kind, aggregate);
+    <S> void onlyAnImmutableStateIsTakenWithoutAFunctionThatCopies(Kind<S> kind) {
+        if (kind.isImmutable()) {
+            compare(kind, log.aggregate(kind.initial().get(), kind.evolve()));
         } else {
-            assertThatThrownBy(() -> {
-                var _ = aggregate.update(stream, _ -> Append.of("1"));
-                var _ = aggregate.read(stream);
-            }).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("aggregateFrom");
+            assertThatThrownBy(() -> log.aggregate(kind.initial().get(), kind.evolve()))
+                    .isInstanceOf(IllegalArgumentException.class).hasMessageContainingAll("aggregateFrom", "'copy'");
         }
+    }
+
+    @Test
+    void aMutableStateIsCopiedByTheFunctionOfTheApplication() {
+        Kind<List<String>> lists = Kind.changing("list", ArrayList::new, List::add);
+
+        compare(lists, log.aggregate(new ArrayList<>(), lists.evolve(), ArrayList::new));
+    }
+
+    @Test
+    void aMutableStateThatFollowsAnImmutableOneIsRefusedBeforeItsEventIsWritten() {
+        Aggregate<Optional<Show>, String> shows = log.aggregate(Optional.empty(),
+                (show, seat) -> Optional.of(show.orElseGet(Show::new).after(seat)));
+
+        assertThatThrownBy(() -> shows.update(stream, _ -> Append.of("7")))
+                .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("Show");
+        assertThatThrownBy(() -> shows.ifErased(Optional.of(new Show()))).isInstanceOf(IllegalArgumentException.class);
+        assertThat(log.stream(stream).read().values()).isEmpty();
     }
 
     private <S> void compare(Kind<S> kind, Aggregate<S, String> aggregate) {
@@ -277,20 +293,5 @@ class AggregateFoldTests {
         } else {
             assertThat(counts.read(stream)).isEqualTo(events).isEqualTo(folded.get());
         }
-    }
-
-    @Test
-    void aDoubtfulCopyIsWarnedOfOnce() {
-        List<String> warnings = new ArrayList<>();
-        Logger logger = Logger.getLogger(Aggregate.class.getName());
-        logger.setFilter(record -> !warnings.add(record.getMessage()));
-        try {
-            var _ = log.aggregate(new Cart(List.of("a"), new TreeMap<>()), (cart, _) -> cart).read(stream);
-            var _ = log.aggregate(new Show(), Show::after).update(stream, _ -> Append.of("7"));
-        } finally {
-            logger.setFilter(null);
-        }
-
-        assertThat(warnings).singleElement().asString().contains("Show", "aggregateFrom");
     }
 }

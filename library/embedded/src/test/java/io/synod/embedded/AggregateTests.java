@@ -45,7 +45,7 @@ class AggregateTests {
             throw new IllegalStateException("no such event");
         }
         return state;
-    });
+    }, ArrayList::new);
 
     @BeforeAll
     static void start() {
@@ -155,14 +155,6 @@ class AggregateTests {
     @Test
     void aFunctionMayReadItsOwnStream() {
         assertThat(lists.update("nested", _ -> Append.of("" + lists.read("nested").size()))).isPresent();
-    }
-
-    @Test
-    void aStateThatCannotBeCopiedNamesTheRemedy() {
-        Aggregate<Object, String> opaque = log.aggregate(new Object(), (state, _) -> state);
-
-        assertThatThrownBy(() -> opaque.read("opaque")).hasMessageContaining("copiedBy");
-        assertThat(opaque.copiedBy(state -> state).update("opaque", _ -> Append.of("a"))).isPresent();
     }
 
     @Test

@@ -24,7 +24,7 @@ final class LocalAggregate implements CommandCalls, RequestCalls {
         aggregate = log.aggregate(new ArrayList<>(), (ids, text) -> {
             ids.add(Payload.idOf(text));
             return ids;
-        });
+        }, ArrayList::new);
         inPlace = log.aggregateFrom(ArrayList::new, (ids, event) -> {
             ids.add(Payload.idOf(event.value()));
             return ids;
