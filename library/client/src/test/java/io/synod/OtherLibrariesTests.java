@@ -302,6 +302,30 @@ class OtherLibrariesTests {
         assertThat(other.all.getLast()).isSameAs(Closed.INSTANCE);
     }
 
+    /** This is what Kotlin makes of {@code object Till { var cents = 0L }}. */
+    @Metadata
+    static final class Till implements Empty {
+        static final Till INSTANCE = new Till();
+        static long cents;
+
+        private Till() {}
+    }
+
+    @Metadata
+    static final class Greeter implements Empty {
+        static final Greeter INSTANCE = new Greeter();
+        static final String GREETING = "hello";
+
+        private Greeter() {}
+    }
+
+    @Test
+    void aKotlinObjectIsReplicatedOnlyIfARestartLosesNothing() {
+        assertThatThrownBy(() -> new MachineRig<>(Empty.class, Till.INSTANCE))
+                .isInstanceOf(IllegalArgumentException.class).hasMessageContainingAll("cents", "Make it a class");
+        assertThat(new MachineRig<>(Empty.class, Greeter.INSTANCE).machine().copy().storesFields()).isTrue();
+    }
+
     static final class Index {
         SortedSet<String> words = ImmutableSortedSet.of("a");
     }

@@ -54,8 +54,6 @@ public final class ObjectState {
      */
     private record Initial(List<ConstructedValues.Link> links, byte[] bytes, Set<Object> changeable) {}
 
-    private static final System.Logger log = System.getLogger(ObjectState.class.getName());
-
     private final Object object;
     private final Map<String, StateField> fields = new LinkedHashMap<>();
     private final Fields own;
@@ -87,9 +85,10 @@ public final class ObjectState {
                     + " cannot be stored: " + e.getMessage() + ". To leave a field out of the state, make it transient",
                     e);
         }
-        if (KotlinClasses.singletonOf(object.getClass()) != null) {
-            log.log(System.Logger.Level.WARNING, () -> object.getClass().getName() + " is a Kotlin object. Its"
-                    + " properties are static, so snapshots lack them and a restart loses them. Make it a class");
+        String lost = KotlinClasses.changeablePropertyOf(object.getClass());
+        if (lost != null) {
+            throw new IllegalArgumentException(object.getClass().getName() + " is a Kotlin object, so its property "
+                    + lost + " is static. Snapshots would lack it, and a restart would lose it. Make it a class");
         }
     }
 

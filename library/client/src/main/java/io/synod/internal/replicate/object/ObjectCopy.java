@@ -420,10 +420,21 @@ public final class ObjectCopy<T> {
         }
     }
 
-    /** Remembers the state of a new object, to which {@link #reset} returns. */
+    /**
+     * Remembers the state of a new object, to which {@link #reset} returns.
+     *
+     * @throws IllegalArgumentException if the object cannot restore that state. Otherwise only a later process would
+     *     find that out, when the log may have dropped the commands
+     */
     void keepInitialState() {
         if (state == null && initialState == null) {
             initialState = saveByItself();
+            try {
+                reset();
+            } catch (RuntimeException e) {
+                throw new IllegalArgumentException(object.getClass().getName() + " cannot restore the snapshot that"
+                        + " it saves when it is new; make its method restore read what save writes: " + e, e);
+            }
         }
     }
 

@@ -36,6 +36,21 @@ public final class KotlinClasses {
         }
     }
 
+    /** Returns the name of a property of an {@code object} that may change; null if there is none, or no object. */
+    public static @Nullable String changeablePropertyOf(Class<?> type) {
+        if (singletonOf(type) == null) {
+            return null;
+        }
+        // The properties of a companion object are fields of the class around it.
+        Class<?> owner = holder(type, "INSTANCE", type).isPresent() ? type : type.getDeclaringClass();
+        return Arrays.stream(owner.getDeclaredFields())
+                .filter(field -> Modifier.isStatic(field.getModifiers()) && !Modifier.isTransient(field.getModifiers())
+                        && !field.isSynthetic() && field.getType() != type)
+                .filter(field -> !Modifier.isFinal(field.getModifiers())
+                        || !(field.getType().isPrimitive() || field.getType() == String.class))
+                .map(Field::getName).findFirst().orElse(null);
+    }
+
     private static Optional<Field> holder(Class<?> owner, String name, Class<?> type) {
         return Arrays.stream(owner.getDeclaredFields()).filter(field -> field.getName().equals(name)
                 && field.getType() == type && Modifier.isStatic(field.getModifiers())).findAny();
