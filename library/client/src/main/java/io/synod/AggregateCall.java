@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AggregateCall<S, T> {
 
-    /** Only an aggregate of {@code Log.aggregate} folds events before they are written, and its fold sees no position. */
+    /** Only {@link Log#aggregate} folds events before they are written, and its fold sees no position. */
     private static final Position UNWRITTEN = Position.of(LogId.UNKNOWN, 1, 0);
 
     private final Aggregate<S, T> aggregate;

@@ -35,7 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -55,6 +55,7 @@ public final class Log<T> {
     private final Learners learners;
     private final Update.Shared updates;
     private final OpenClaims claims;
+    private final OpenReaders readers;
     private final TracedCalls traced;
     private final FailedAppends failed;
     private final Codec<T> codec;
@@ -62,7 +63,8 @@ public final class Log<T> {
     private volatile Name name = new Name(LogId.UNKNOWN.value(), LogId.UNKNOWN.toString());
 
     Log(Appender appender, LogAccess readIndexes, Learners learners, Update.Shared updates, OpenClaims claims,
-            TracedCalls traced, FailedAppends failed, Codec<T> codec, boolean hasErased) {
+            OpenReaders readers, TracedCalls traced, FailedAppends failed, Codec<T> codec, boolean hasErased) {
+        this.readers = readers;
         this.failed = failed;
         this.traced = traced;
         this.claims = claims;
@@ -158,14 +160,18 @@ public final class Log<T> {
         List<AtomicAppend.Value> values = valuesOf(append);
         Tracing.Span span = traced.start(append);
         return span == null ? submit(append, values, mark, null)
-                : TracedCalls.within(span, trace -> submit(append, values, mark, trace), learners.valueLimit());
+                : TracedCalls.within(span, trace -> submit(append, values, mark, trace), learners.valueLimit(),
+                        futureOf(append));
+    }
+
+    private CompletableFuture<Position> futureOf(Append<?> append) {
+        return failed.newFuture(append.conditions.isEmpty() && append.moves.isEmpty());
     }
 
     private CompletableFuture<Position> submit(Append<? extends T> append, List<AtomicAppend.Value> values,
             long mark, @Nullable TraceContext offered) {
         String key = append.key;
-        CompletableFuture<Position> position =
-                append.conditions.isEmpty() && append.moves.isEmpty() ? failed.newFuture() : new CompletableFuture<>();
+        CompletableFuture<Position> position = futureOf(append);
         try {
             TraceContext trace = offered == null || key == null || appender.keysIgnoreTraces() ? offered : null;
             if (append.isLoneValue()) {
@@ -367,7 +373,7 @@ public final class Log<T> {
     }
 
     private CompletableFuture<Position> submit(Bytes bytes, @Nullable String key) {
-        CompletableFuture<Position> position = failed.newFuture();
+        CompletableFuture<Position> position = failed.newFuture(true);
         try {
             appender.submit(bytes, key, outcome -> complete(position, outcome));
         } catch (InterruptedException e) {
@@ -461,7 +467,7 @@ public final class Log<T> {
      * erasures never meets an entry without a value.
      */
     public Log<T> withErased() {
-        return new Log<>(appender, readIndexes, learners, updates, claims, traced, failed, codec, true);
+        return new Log<>(appender, readIndexes, learners, updates, claims, readers, traced, failed, codec, true);
     }
 
     /** Returns the codec of this log's values. */
@@ -471,7 +477,7 @@ public final class Log<T> {
 
     /** Returns the same log with another codec. */
     public <U> Log<U> withCodec(Codec<U> other) {
-        return new Log<>(appender, readIndexes, learners, updates, claims, traced, failed, other, hasErased);
+        return new Log<>(appender, readIndexes, learners, updates, claims, readers, traced, failed, other, hasErased);
     }
 
     boolean hasErased() {
@@ -612,7 +618,7 @@ public final class Log<T> {
     LogReader<T> reader(LogId log, String from, List<String> streams) {
         LogFeed feed = LogFeed.inLog(learners, log, from);
         feed.filter(streams);
-        return new LogReader<>(feed, codec, hasErased);
+        return readers.add(new LogReader<>(feed, codec, hasErased, readers));
     }
 
     /** Returns a reader that begins at a position, and waits for more values at the end of the log. */
@@ -622,21 +628,24 @@ public final class Log<T> {
 
     /** Returns a reader that begins at the earliest retained value, and waits for more values at the end of the log. */
     public LogReader<T> followAll() {
-        return new LogReader<>(LogFeed.at(learners, "earliest"), codec, hasErased);
+        return stream().followAll();
     }
 
     /**
      * Returns a reader for the values that are appended from now on. The call waits until the acceptors have reported
-     * where the log ends. If too few acceptors answer within 15 seconds, the starting point is chosen at the first read
-     * instead: the reader begins at the end of the log as its learner knows it at that moment.
+     * where the log ends.
+     *
+     * @throws SynodException if too few acceptors answer within 15 seconds, or the thread is interrupted
      */
     public LogReader<T> followNew() {
         appender.submitAll();
-        try {
-            return follow(Position.after(readIndexes.askShared().join()));
-        } catch (CompletionException ignored) {
-            return new LogReader<>(LogFeed.at(learners, "latest"), codec, hasErased);
-        }
+        return follow(SynodException.translating("asking for the end of the log", () -> {
+            try {
+                return Position.after(readIndexes.askShared().get());
+            } catch (ExecutionException e) {
+                throw SynodException.of(Objects.requireNonNull(e.getCause()));
+            }
+        }));
     }
 
     /** The former name of {@link #follow}. Unlike {@link LogStream#read()}, the reader never ends. */

@@ -24,13 +24,17 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
     private final LogFeed feed;
     private final Codec<T> codec;
+    private final OpenReaders readers;
     private final Entries entries;
     private final ArrayDeque<StreamEntry<byte[]>> read;
     private @Nullable ConsumerClaim<T> claim;
     private volatile boolean closed;
+    /** Whether the connection has closed this reader, and the application has not. */
+    private volatile boolean isCutOff;
 
-    LogReader(LogFeed feed, Codec<T> codec, boolean hasErased) {
+    LogReader(LogFeed feed, Codec<T> codec, boolean hasErased, OpenReaders readers) {
         this.feed = feed;
+        this.readers = readers;
         this.codec = codec;
         this.entries = new Entries(TimeGate.at(feed.from()), hasErased);
         this.read = entries.all();
@@ -49,6 +53,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
      * @param wait how long to wait for an entry
      * @return the entry, or null if none arrived in time or the reader was closed
      * @throws LogGoneException if the next values can no longer be read
+     * @throws RefusedException if the reader has ended because its {@link Synod} was closed
      * @throws SynodException if a learner refuses the reader, for example because of a wrong token
      */
     public @Nullable Entry<T> poll(Duration wait) throws InterruptedException {
@@ -109,6 +114,10 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
                 return null;
             }
         }
+        // A loop that polls again after null would spin. A consumer's loop asks its claim whether to go on.
+        if (isCutOff && claim == null) {
+            throw OpenReaders.closed();
+        }
         return closed ? null : read.pollFirst();
     }
 
@@ -116,13 +125,16 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
         try {
             return feed.read(nanos, entries);
         } catch (Failure e) {
+            if (closed) {
+                return false;
+            }
             throw claim == null ? SynodException.of(e) : claim.exceptionOf(e);
         }
     }
 
     /**
      * Returns an iterator that follows the log indefinitely. Its {@code hasNext} waits for the next entry, and returns
-     * false once the reader is closed or the thread is interrupted.
+     * false once the reader or its {@link Synod} is closed, or the thread is interrupted.
      */
     @Override
     public Iterator<Entry<T>> iterator() {
@@ -138,6 +150,10 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
                     }
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
+                } catch (RefusedException e) {
+                    if (!closed) {
+                        throw e;
+                    }
                 }
                 return next != null;
             }
@@ -158,10 +174,21 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
         return closed;
     }
 
+    void endWithConnection() {
+        isCutOff = true;
+        end();
+    }
+
     /** Closes the reader. A call that is waiting for an entry then returns. */
     @Override
     public void close() {
+        isCutOff = false;
+        end();
+    }
+
+    private void end() {
         closed = true;
+        readers.remove(this);
         feed.close();
     }
 }

@@ -51,6 +51,7 @@ public final class Synod implements AutoCloseable {
     private final Learners learners;
     private final Update.Shared updates = new Update.Shared();
     private final OpenClaims claims = new OpenClaims();
+    private final OpenReaders readers = new OpenReaders();
     private final TracedCalls traced = new TracedCalls();
     private final FailedAppends failed = new FailedAppends();
     private final Callbacks callbacks = new Callbacks();
@@ -152,7 +153,8 @@ public final class Synod implements AutoCloseable {
     /** Returns the log. The codec converts the application's values to bytes and back. */
     public <T> Log<T> log(Codec<T> codec) {
         OwnNode node = values();
-        return new Log<>(node.appender(), node.log(), learners, updates, claims, traced, failed, codec, false);
+        return new Log<>(node.appender(), node.log(), learners, updates, claims, readers, traced, failed, codec,
+                false);
     }
 
     /** Traces the appends and consumers of all logs of this connection from now on, in place of a former tracing. */
@@ -200,7 +202,7 @@ public final class Synod implements AutoCloseable {
 
     private void requireOpen() {
         if (closed) {
-            throw new RefusedException(RefusedException.Reason.CLOSED, "this Synod was closed");
+            throw OpenReaders.closed();
         }
     }
 
@@ -303,13 +305,17 @@ public final class Synod implements AutoCloseable {
 
     /**
      * Closes this connection and its replicated objects, and stops the embedded replica if there is one. Appends
-     * under way get five seconds to end, as they do when the JVM shuts down. After that their futures fail, and the
-     * library logs a warning. The future of a command that still waits is completed, normally or with an exception.
-     * Locks that are still held are no longer renewed, and run out. Readers, consumers, copies, locks and leases may be
-     * closed before or after this connection.
+     * under way get five seconds to end, as they do when the JVM shuts down. After that their futures fail. The future
+     * of a command that still waits is completed, normally or with an exception. Open readers end, also while they
+     * wait. Locks that are still held are no longer renewed, and run out. Readers, consumers, copies, locks and leases
+     * may be closed before or after this connection.
      *
      * <p>Consumers that still run store their positions and are released. Their handlers get two seconds to return; the
      * lease of a handler that takes longer runs out instead.
+     *
+     * @throws SynodException once everything is closed, if an append has failed and the application has not seen that.
+     *     A failure is seen if {@link Log#flush} has thrown for it, or if the application has awaited the append's
+     *     future or a stage of it, or has given one of them a callback for failures
      */
     @Override
     public void close() {
@@ -323,7 +329,7 @@ public final class Synod implements AutoCloseable {
                 return;
             }
             closed = true;
-            closing = new ArrayList<>(List.of(claims));
+            closing = new ArrayList<>(List.of(claims, readers));
             if (drain != null) {
                 closing.add(drain);
             }
@@ -358,5 +364,6 @@ public final class Synod implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
+        failed.requireNoneUnseen();
     }
 }

@@ -35,8 +35,9 @@ final class TracedCalls {
         return append.isLoneValue() && first.isEmpty() ? null : chosen.startAppend(first.streams());
     }
 
-    /** Makes an append, and ends its span before the caller learns the outcome. */
-    static CompletableFuture<Position> within(Tracing.Span span, Attempt attempt, ValueLimit limit) {
+    /** Makes an append, and ends its span before the caller learns the outcome through {@code position}. */
+    static CompletableFuture<Position> within(Tracing.Span span, Attempt attempt, ValueLimit limit,
+            CompletableFuture<Position> position) {
         TraceContext trace = contextOf(span);
         CompletableFuture<Position> outcome;
         try {
@@ -52,7 +53,6 @@ final class TracedCalls {
             throw e;
         }
         // A dependent future would hand the caller's callbacks a wrapped exception, unlike an append without a trace.
-        CompletableFuture<Position> position = new CompletableFuture<>();
         var unused = outcome.whenComplete((at, wrapped) -> {
             Throwable failure = wrapped instanceof CompletionException ? wrapped.getCause() : wrapped;
             end(span, failure);

@@ -109,8 +109,8 @@ class UnknownIndexTests {
         ScriptedClient client = new ScriptedClient();
         try (Callbacks callbacks = new Callbacks();
                 Appender appender = new Appender(client, List::of, callbacks, false)) {
-            Log<String> log = new Log<>(appender, null, null, new Update.Shared(), new OpenClaims(), new TracedCalls(),
-                    new FailedAppends(), Codec.TEXT, false);
+            Log<String> log = new Log<>(appender, null, null, new Update.Shared(), new OpenClaims(), new OpenReaders(),
+                    new TracedCalls(), new FailedAppends(), Codec.TEXT, false);
             CompletableFuture<Position> position = log.append("a");
 
             client.submissions.accept(new ClientOutput.Decided(0, 1, 1, LOG, 42, ValueRun.INDEX_UNKNOWN, 0));

@@ -9,11 +9,13 @@ import io.synod.Log;
 import io.synod.Position;
 import io.synod.Synod;
 import io.synod.SynodException;
+import io.synod.Tracing;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Appends whose futures nobody awaits, when their connection or their process ends. */
 @Timeout(120)
@@ -180,6 +183,23 @@ class LastAppendsTests {
             log.flush();
             inCallback(log, () -> assertThatThrownBy(log::flush).isInstanceOf(IllegalStateException.class));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closingThrowsOnceForTheFailuresThatNobodyHasSeen(boolean isTraced) {
+        Synod synod = EmbeddedSynod.single().inMemory().start();
+        if (isTraced) {
+            synod.traceWith(_ -> new Tracing.Span(Map.of(), _ -> {}));
+        }
+        Log<String> log = synod.log(Codec.TEXT);
+        Append<String> large = Append.of("x".repeat(2 << 20)).to("large");
+        assertThatThrownBy(log.append(large)::join).hasMessageContaining("largest size");
+        log.append(large);
+
+        assertThatThrownBy(synod::close).isInstanceOf(SynodException.class)
+                .hasMessageContainingAll("1 of its appends", "largest size");
+        synod.close();
     }
 
     @Test

@@ -163,7 +163,13 @@ public final class TestCluster implements AutoCloseable {
     /** Closes all clients, stops all members, and deletes their stores. */
     @Override
     public synchronized void close() {
-        clients.forEach(Synod::close);
+        for (Synod client : clients) {
+            try {
+                client.close();
+            } catch (SynodException ignored) {
+                // The client is closed, and the log that lacks its failed appends is deleted next.
+            }
+        }
         replicas.close();
         if (Files.exists(directory)) {
             delete(directory);

@@ -12,6 +12,7 @@ import io.synod.Position;
 import io.synod.Replicated;
 import io.synod.StreamEntry;
 import io.synod.Synod;
+import io.synod.SynodException;
 import io.synod.lock.Lease;
 import io.synod.lock.Locks;
 import io.synod.model.Place;
@@ -288,11 +289,17 @@ public final class LocalApplication implements Application, AutoCloseable {
     /** Waits for a call of the lock or of the consumer that is under way, so interrupt the callers first. */
     @Override
     public void close() {
-        try (synod) {
+        try {
             subscriptions.close();
             updates.values().forEach(UpdateRun::close);
             stopConsuming();
             locks.close();
+        } finally {
+            try {
+                synod.close();
+            } catch (SynodException _) {
+                // A call that broke off has left appends behind, which the history has as unknown.
+            }
         }
     }
 }
