@@ -63,6 +63,11 @@ final class HeaderPatterns {
         return patterns.isEmpty();
     }
 
+    /** Returns whether a header is selected by its own name, and not only by an asterisk. */
+    boolean names(String name) {
+        return patterns.contains(name);
+    }
+
     boolean matches(String name) {
         return !isReserved(name) && patterns.stream().anyMatch(pattern -> PatternMatchUtils.simpleMatch(pattern, name));
     }

@@ -67,7 +67,8 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
 
     /**
      * Selects the message headers that are copied to the value in the log. A selected header is copied as text if it
-     * holds text, a number, a boolean, an enum, a UUID, a time or a MIME type. Headers that control a flow, such as
+     * holds text, a number, a boolean, an enum, a UUID, a time or a MIME type. A header with other contents fails its
+     * message if a pattern is its exact name, and is otherwise left out. Headers that control a flow, such as
      * {@code replyChannel}, are never copied.
      *
      * @param patterns names of headers, in which an asterisk matches any characters
@@ -96,18 +97,19 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
 
     private CompletableFuture<Position> append(Message<?> message) {
         T value = payload.cast(message.getPayload());
-        Object key = message.getHeaders().get(KEY);
+        Object given = message.getHeaders().get(KEY);
+        String key = given == null ? null : Keys.textOf(given, "the header " + KEY);
         List<String> names = streamsOf(message);
         boolean hasAsked = !names.isEmpty() || !headerPatterns.isEmpty();
         Map<String, String> headers = hasAsked ? headersOf(message, key == null) : Map.of();
         if (names.isEmpty() && headers.isEmpty()) {
-            return key == null ? log.append(value) : log.append(value, key.toString());
+            return key == null ? log.append(value) : log.append(value, key);
         }
         Append<T> append = Append.of(value).to(names.toArray(String[]::new));
         for (Map.Entry<String, String> header : headers.entrySet()) {
             append = append.header(header.getKey(), header.getValue());
         }
-        return log.append(key == null ? append : inTraceOf(message, append.withKey(key.toString())));
+        return log.append(key == null ? append : inTraceOf(message, append.withKey(key)));
     }
 
     /** Only offers the message's trace, because the library knows whether a retry may have another one. */
@@ -146,6 +148,9 @@ public final class LogMessageHandler<T> extends AbstractMessageHandler {
             boolean passes = HeaderPatterns.isOfTrace(name) ? carriesTrace : patterns.matches(name);
             if (passes && hasText(content)) {
                 headers.put(name, content.toString());
+            } else if (passes && content != null && patterns.names(name)) {
+                throw new MessageDeliveryException(message, "the header '" + name + "' is a "
+                        + content.getClass().getTypeName() + ", and the log stores only text; convert it first");
             }
         });
         return headers;

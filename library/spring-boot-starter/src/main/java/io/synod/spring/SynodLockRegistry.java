@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
 
 /**
@@ -18,7 +17,6 @@ public final class SynodLockRegistry implements RenewableLockRegistry<SynodLock>
 
     private final Locks locks;
     private final Duration lease;
-    private final Consumer<String> onObtained;
     private final Map<String, WeakReference<SynodLock>> known = new ConcurrentHashMap<>();
     /**
      * Strong references to the locks that are held. They keep those locks from being garbage-collected, so that
@@ -33,21 +31,18 @@ public final class SynodLockRegistry implements RenewableLockRegistry<SynodLock>
      * @param lease how long a process keeps a lock after its last renewal
      */
     public SynodLockRegistry(Locks locks, Duration lease) {
-        this(locks, lease, key -> {});
-    }
-
-    /** @param onObtained is told the key of each lock that the application obtains */
-    SynodLockRegistry(Locks locks, Duration lease, Consumer<String> onObtained) {
-        this.onObtained = onObtained;
         this.locks = locks;
         this.lease = lease;
     }
 
-    /** Returns the lock for a key. Keys are compared by their {@code toString()}. */
+    /**
+     * Returns the lock for a key. Keys are compared by their {@code toString()}.
+     *
+     * @throws IllegalArgumentException if that text is only the object's identity, as that of an array is
+     */
     @Override
     public SynodLock obtain(Object key) {
-        String name = key.toString();
-        onObtained.accept(name);
+        String name = Keys.textOf(key, "the key of a lock");
         known.values().removeIf(reference -> reference.refersTo(null));
         while (true) {
             SynodLock lock = known.computeIfAbsent(name,

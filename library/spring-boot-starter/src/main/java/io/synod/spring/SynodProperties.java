@@ -34,10 +34,11 @@ public record SynodProperties(
     /**
      * The properties of the lock registry.
      *
-     * @param name the name of the set of locks in the log. Applications that use the same name share the locks
+     * @param name the name of the set of locks in the log. Applications that use the same name share the locks. An
+     *     application that uses the registry must set it
      * @param lease how long a process keeps a lock after its last renewal
      */
-    public record LocksOf(@DefaultValue("spring-locks") String name, @DefaultValue("10s") Duration lease) {
+    public record LocksOf(@Nullable String name, @DefaultValue("10s") Duration lease) {
 
         public LocksOf {
             if (lease.toMillis() < 1) {
@@ -49,7 +50,8 @@ public record SynodProperties(
     /**
      * The properties of the metadata store.
      *
-     * @param name the store's name in the log. Applications that use the same name share the store
+     * @param name the store's name in the log. Applications that use the same name share the store. An application
+     *     that uses the store must set it
      */
-    public record MetadataStoreOf(@DefaultValue("spring-metadata") String name) {}
+    public record MetadataStoreOf(@Nullable String name) {}
 }

@@ -123,6 +123,17 @@ class StreamAdaptersTests {
     }
 
     @Test
+    void aKeyOrANamedHeaderThatHasNoTextFailsTheMessage() {
+        out.setHeaderPatterns("signature");
+        assertThatThrownBy(() -> send("a", Map.of("signature", new byte[1]))).hasMessageContaining("'signature'");
+        assertThatThrownBy(() -> send("b", Map.of(LogMessageHandler.KEY, new byte[1]))).rootCause()
+                .hasMessageContainingAll("synod_key", "toString");
+        send("c", Map.of("signature", "00", LogMessageHandler.KEY, 7));
+
+        assertThat(all()).map(StreamEntry::value).containsExactly("c");
+    }
+
+    @Test
     void onlyHeadersWithTextPassToTheLogAndNoneThatSteersAFlow() {
         out.setHeaderPatterns("*");
         send("a", Map.of("type", "Paid", "cents", 5, MessageHeaders.CONTENT_TYPE, MimeTypeUtils.TEXT_PLAIN, "session",

@@ -60,7 +60,7 @@ class UrlConfigurationTests {
 
     /** The limited token has the rights that {@code docs/reference/spring-starter.md} lists. */
     private static final String LASTING = entry("full", FULL, "") + entry("limited", LIMITED,
-            " write:lock:spring-locks write:object:spring-metadata write:stream:orders write:consumer:billing");
+            " write:lock:shop-locks write:object:shop-metadata write:stream:orders write:consumer:billing");
 
     @TempDir
     private static Path directory;
@@ -110,7 +110,9 @@ class UrlConfigurationTests {
 
     @Test
     void everyPartWorksWithALimitedToken() {
-        runner.withPropertyValues("synod.url=" + url(LIMITED)).run(context -> {
+        ApplicationContextRunner named =
+                runner.withPropertyValues("synod.locks.name=shop-locks", "synod.metadata-store.name=shop-metadata");
+        named.withPropertyValues("synod.url=" + url(LIMITED)).run(context -> {
             SynodLock lock = context.getBean(SynodLockRegistry.class).obtain("a");
             assertThat(lock.tryLock(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
             lock.unlock();
