@@ -1,6 +1,7 @@
 package io.synod.spring.listener;
 
 import io.synod.Position;
+import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -20,9 +21,11 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.log.LogAccessor;
+import org.springframework.core.type.classreading.MetadataReaderFactory;
 import org.springframework.util.ClassUtils;
 
 /** Finds the annotated methods of all beans, and groups them by their consumers. */
@@ -48,7 +51,7 @@ final class ListenerScanner {
         scanner.forEach(SynodListener.class, scanner::addListener);
         scanner.forEach(SynodReset.class, scanner::addReset);
         scanner.forEach(SynodErasure.class, scanner::addErasure);
-        beans.getBean(DeafListenerWarning.class).onScanned(scanner.beanNames);
+        beans.getBean(DeafListenerCheck.class).onScanned(scanner.beanNames);
         return scanner.methods.entrySet().stream().map(one -> scanner.listener(one.getKey(), one.getValue())).toList();
     }
 
@@ -86,9 +89,28 @@ final class ListenerScanner {
                             annotation));
         } catch (IllegalStateException | LinkageError e) {
             // The bean of a library may have methods whose optional types are missing.
-            logger.warn("cannot look for listeners in " + type.getName() + ": " + e);
+            if (hasInClassFile(type, annotation)) {
+                throw new IllegalStateException("the listener methods of " + type.getName() + " can never be called,"
+                        + " because its methods cannot be loaded. Add the missing class, or move them: "
+                        + NestedExceptionUtils.getMostSpecificCause(e), e);
+            }
             return Map.of();
         }
+    }
+
+    /** A class file shows the annotations of its methods without loading the types of their parameters. */
+    private static boolean hasInClassFile(Class<?> type, Class<? extends Annotation> annotation) {
+        try {
+            if (MetadataReaderFactory.create(type.getClassLoader()).getMetadataReader(type.getName())
+                    .getAnnotationMetadata().hasAnnotatedMethods(annotation.getName())) {
+                return true;
+            }
+        } catch (IOException ignored) {
+            // A generated class has no file, and gets its listeners from its supertypes.
+        }
+        return Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                .anyMatch(above -> AnnotationUtils.isCandidateClass(above, annotation)
+                        && hasInClassFile(above, annotation));
     }
 
     private void addListener(BeanMethod method, SynodListener annotation) {

@@ -19,8 +19,8 @@ import org.springframework.context.annotation.Configuration;
 public class SynodListenerAutoConfiguration {
 
     @Bean
-    static DeafListenerWarning synodDeafListenerWarning() {
-        return new DeafListenerWarning();
+    static DeafListenerCheck synodDeafListenerCheck() {
+        return new DeafListenerCheck();
     }
 
     @Bean

@@ -1,7 +1,6 @@
 package io.synod.spring.listener;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,20 +8,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.core.log.LogAccessor;
 
 /**
- * Warns of a bean whose listeners the scan at the start has not seen. Starting them late would make a projection depend
+ * Refuses a bean whose listeners the scan at the start has not seen. Starting them late would make a projection depend
  * on whether anybody happens to use the bean. Thread-safe.
  */
-final class DeafListenerWarning implements BeanPostProcessor {
-
-    private static final LogAccessor logger = new LogAccessor(DeafListenerWarning.class);
+final class DeafListenerCheck implements BeanPostProcessor {
 
     private final Map<Class<?>, Boolean> isAnnotated = new ConcurrentHashMap<>();
     private final Map<String, Class<?>> madeEarly = new HashMap<>();
-    /** The names of the beans that are scanned or warned of; null before the scan. */
-    private @Nullable Set<String> settled;
+    /** The names of the beans that the scan has seen; null before the scan. */
+    private @Nullable Set<String> scanned;
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
@@ -34,17 +30,17 @@ final class DeafListenerWarning implements BeanPostProcessor {
     }
 
     synchronized void onScanned(Set<String> names) {
-        settled = new HashSet<>(names);
+        scanned = Set.copyOf(names);
         madeEarly.forEach(this::onMade);
     }
 
     private synchronized void onMade(String name, Class<?> type) {
-        if (settled == null) {
+        if (scanned == null) {
             madeEarly.put(name, type);
-        } else if (settled.add(name)) {
-            logger.warn("the listener methods of " + type.getName() + " are never called, because"
-                    + " the class of the bean '" + name + "' was not known at the start. Make the bean a singleton"
-                    + " whose @Bean method is declared to return that class, or has @Lazy(false)");
+        } else if (!scanned.contains(name)) {
+            throw new IllegalStateException("the listener methods of " + type.getName() + " can never be called,"
+                    + " because the class of the bean '" + name + "' was not known at the start. Make the bean a"
+                    + " singleton whose @Bean method is declared to return that class, or has @Lazy(false)");
         }
     }
 }
