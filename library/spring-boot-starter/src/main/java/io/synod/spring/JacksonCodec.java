@@ -15,6 +15,9 @@ import tools.jackson.databind.node.ObjectNode;
  * Stores values as JSON, using the application's Jackson 3 mapper. {@link #events} gives one codec for all events of an
  * application. Thread-safe.
  *
+ * <p>Each of these codecs gives back what it was given, or throws an {@link IllegalArgumentException}. It reads each
+ * value back before the value is written, and refuses a stored number that its field cannot hold.
+ *
  * <pre>{@code
  * Log<Order> orders = synod.log(JacksonCodec.of(mapper, Order.class));
  * }</pre>
@@ -41,7 +44,7 @@ public final class JacksonCodec<T> implements Codec<T> {
      * Returns the codec of several types of events. An event is a JSON object whose property {@code type} has the
      * simple name of its class: <code>{"type":"Booked","seat":7}</code>. A name selects only among the declared types,
      * and never loads a class. The codec throws an {@link IllegalArgumentException} for any other name or type.
-     * It reads each event back before it is written, and reports stored fields that a class no longer reads.
+     * It warns of a stored field that may have been renamed.
      *
      * <p>No annotation is needed. {@code @JsonTypeName} gives a type another name, {@code @JsonSubTypes} gives it
      * several, and {@code @JsonTypeInfo} chooses another property, or a type for unknown names.
@@ -71,7 +74,7 @@ public final class JacksonCodec<T> implements Codec<T> {
     /**
      * Returns a value as JSON in UTF-8.
      *
-     * @throws IllegalArgumentException if the mapper cannot write the value
+     * @throws IllegalArgumentException if the mapper cannot write the value, or would not read it back as it is
      */
     @Override
     public byte[] encode(T value) {
@@ -81,8 +84,8 @@ public final class JacksonCodec<T> implements Codec<T> {
     /**
      * Decodes a value from JSON.
      *
-     * @throws IllegalArgumentException if the bytes are not JSON of this codec's type, or are the JSON literal
-     *     {@code null}
+     * @throws IllegalArgumentException if the bytes are not JSON of this codec's type, are the JSON literal
+     *     {@code null}, or have a number that its field cannot hold
      */
     @Override
     public T decode(byte[] bytes) {

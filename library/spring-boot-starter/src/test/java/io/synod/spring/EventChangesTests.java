@@ -156,11 +156,12 @@ class EventChangesTests {
     }
 
     @Test
-    void aFractionThatIsCutOffIsReported(CapturedOutput output) {
+    void aFractionIsNeverCutOffAlsoAfterWholeNumbersOfTheSameShape() {
         assertThat(read("Booked", "'guest':'ann','seats':2")).isEqualTo(new Booked("ann", 2));
         assertThat(read("Booked", "'guest':'ann','seats':2.0")).isEqualTo(new Booked("ann", 2));
-        assertThat(read("Booked", "'guest':'ann','seats':2.5")).isEqualTo(new Booked("ann", 2));
-        assertThat(output).containsOnlyOnce("['seats'] are stored with fractions");
+        assertRefused("Booked", "'guest':'ann','seats':2.5", "'seats'", "int");
+        assertThatThrownBy(() -> codec.decode("{\"seats\":2.5,\"type\":\"Booked\"}".getBytes(UTF_8)))
+                .hasMessageContaining("'seats'");
     }
 
     @Test
@@ -194,34 +195,30 @@ class EventChangesTests {
     }
 
     @Test
-    void anEventThatLosesTheTypeOfAFieldIsWrittenOnlyByAProgramThatDoesNotRead(CapturedOutput output) {
+    void anEventThatLosesTheTypeOfAFieldIsNotWrittenAlsoByAProgramThatNeverReads() {
         codec.encode(new Paid(null));
-        assertThat(codec.encode(new Paid(new Card("1")))).asString(UTF_8).contains("\"number\":\"1\"");
-        assertThat(output).contains("$Paid is written that", "$Method", "@JsonTypeInfo");
-        assertThat(codec.decode(codec.encode(new Sent(new Post())))).isEqualTo(new Sent(new Post()));
+        codec.encode(new Sent(new Post()));
         assertThatThrownBy(() -> codec.encode(new Paid(new Card("1")))).isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll("not written", "$Method", "@JsonTypeInfo");
+        assertThatThrownBy(() -> JacksonCodec.of(mapper, Paid.class).encode(new Paid(new Card("1"))))
+                .hasMessageContainingAll("not written", "$Method");
     }
 
     @Test
-    void whatOnlyOtherProgramsMayReadIsWrittenWithAWarning(CapturedOutput output) {
-        assertThat(codec.encode(new WriteOnly(1, 2))).asString(UTF_8).contains("\"sum\":3");
-        assertThat(JacksonCodec.of(mapper, Paid.class).encode(new Paid(new Card("1")))).isNotEmpty();
-        assertThat(output).contains("$WriteOnly is written that", "$Paid is written that");
+    void aClassWithoutAConstructorToReadItIsNotWritten() {
+        assertThatThrownBy(() -> codec.encode(new WriteOnly(1, 2))).hasMessageContainingAll("not written", "WriteOnly");
     }
 
     @Test
-    void aListThatIsNotReadBackIsReportedOnceItHasAnElement(CapturedOutput output) {
+    void aListThatIsNotReadBackIsRefusedOnceItHasAnElement() {
         WithoutSetter event = new WithoutSetter();
         codec.encode(event);
-        assertThat(output).doesNotContain("$WithoutSetter");
         event.getNames().add("ann");
-        codec.encode(event);
-        assertThat(output).contains("$WithoutSetter may be misread: the fields ['names']");
+        assertThatThrownBy(() -> codec.encode(event)).hasMessageContainingAll("not written", "'names'", "setter");
     }
 
     @Test
-    void aSetThatComesBackInAnotherOrderNeedsNoWarning(CapturedOutput output) {
+    void aSetThatComesBackInAnotherOrderIsWritten(CapturedOutput output) {
         List<Priced> prices = List.of(new Priced(new BigDecimal("4.50"), "EUR"), new Priced(BigDecimal.ZERO, "EUR"));
         codec.encode(new Offered(new LinkedHashSet<>(prices)));
         codec.encode(new Offered(new LinkedHashSet<>(prices.reversed())));

@@ -7,13 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
-import tools.jackson.databind.exc.InvalidDefinitionException;
-import tools.jackson.databind.exc.MismatchedInputException;
-import tools.jackson.databind.exc.UnrecognizedPropertyException;
 
 /**
- * The codec of one type, which notices where the type and the JSON do not fit each other. For a plain value it only
- * warns. For an event it also refuses what is certainly wrong, and fills in added primitives. Thread-safe.
+ * The codec of one type, which refuses a value that would not come back as it was given, and warns of a field that may
+ * have been renamed. For an event it also fills in added primitives. Thread-safe.
  */
 public final class CheckedCodec<T> implements Codec<T> {
 
@@ -21,18 +18,16 @@ public final class CheckedCodec<T> implements Codec<T> {
     private final boolean isEvent;
     private final JsonBinding<T> exact;
     private final SingletonSupplier<JsonBinding<T>> lenient;
-    private final Shapes written = new Shapes();
     private final Shapes read = new Shapes();
     private final Shapes lackingPrimitives = new Shapes();
     private final CodecWarnings warnings = new CodecWarnings();
-    private volatile boolean isWriteOnly;
     private volatile @Nullable String misreading;
     /** Ends the sampling of shapes, so that a refused value does not pass at its next attempt. */
     private volatile boolean hasRefused;
 
     /** Makes the codec of plain values. */
     public CheckedCodec(ObjectMapper mapper, JavaType type) {
-        this(mapper, LenientModule.lazyCopyOf(mapper), type, false);
+        this(ExactMappers.of(mapper), LenientModule.lazyCopyOf(ExactMappers.of(mapper)), type, false);
     }
 
     CheckedCodec(ObjectMapper mapper, Supplier<ObjectMapper> lenientMapper, JavaType type, boolean isEvent) {
@@ -44,45 +39,23 @@ public final class CheckedCodec<T> implements Codec<T> {
 
     @Override
     public byte[] encode(T value) {
-        return encode(value, false);
-    }
-
-    /** @param hasReader whether this program also reads with the codec, and so would be stuck at an unreadable value */
-    byte[] encode(T value, boolean hasReader) {
         byte[] json = exact.write(value);
-        if (isEvent && !isWriteOnly || written.isDue(json)) {
-            readBack(json, hasReader);
+        String loss;
+        try {
+            loss = exact.loss(value, decode(json));
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(notWritten("its codec could not read it (a class needs a constructor"
+                    + " that Jackson can call, and a field of an abstract type needs @JsonTypeInfo): "
+                    + e.getMessage()), e);
+        }
+        if (loss != null) {
+            throw new IllegalArgumentException(notWritten(loss));
         }
         return json;
     }
 
-    private void readBack(byte[] json, boolean hasReader) {
-        try {
-            T value = decode(json);
-            FieldChanges changes = written.isDue(json) ? exact.compare(json, value) : null;
-            if (changes != null && !changes.emptied.isEmpty()) {
-                onMisread("the fields " + changes.emptied + " are written, but are empty when they are read back."
-                        + " Give each a setter, or a parameter in the constructor");
-            }
-        } catch (RuntimeException e) {
-            isWriteOnly = isWriteOnly || mayServeOtherReaders(e.getCause());
-            if (hasReader && !isWriteOnly) {
-                throw new IllegalArgumentException("the event is not written, because its codec could not read it (a"
-                        + " field of an abstract type needs @JsonTypeInfo): " + e.getMessage(), e);
-            }
-            warnings.tell("unreadable", () -> "a " + type.toCanonical() + " is written that its own codec cannot read,"
-                    + " so a read or an update of its stream with this codec will fail (a field of an abstract type"
-                    + " needs @JsonTypeInfo): " + e.getMessage());
-        }
-        written.add(json);
-    }
-
-    /** The JSON is whole if the class only lacks a constructor or a setter. */
-    private static boolean mayServeOtherReaders(@Nullable Throwable failure) {
-        return failure instanceof UnrecognizedPropertyException || failure instanceof InvalidDefinitionException bad
-                && (bad.getType() == null || !bad.getType().isAbstract())
-                || failure instanceof MismatchedInputException mismatch
-                        && mismatch.getOriginalMessage().contains("property-based Creator");
+    private String notWritten(String why) {
+        return "a " + type.toCanonical() + " is not written, because " + why;
     }
 
     @Override
@@ -145,9 +118,6 @@ public final class CheckedCodec<T> implements Codec<T> {
                 throw exact.refusal(changes.describe(), null);
             }
             onMisread(changes.describe());
-        }
-        if (changes != null && !changes.truncated.isEmpty()) {
-            onMisread("the fields " + changes.truncated + " are stored with fractions, and are read as whole numbers");
         }
         if (changes == null || changes.holdsForShape) {
             read.add(json);

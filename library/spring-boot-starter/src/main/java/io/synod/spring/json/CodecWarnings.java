@@ -2,7 +2,6 @@ package io.synod.spring.json;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.springframework.core.log.LogAccessor;
 
 /** Logs each warning once. Names come from the log, so the number of warnings is bounded. Thread-safe. */
@@ -15,12 +14,8 @@ final class CodecWarnings {
     private final Set<String> told = ConcurrentHashMap.newKeySet();
 
     void tell(String text) {
-        tell(text, () -> text);
-    }
-
-    void tell(String subject, Supplier<String> text) {
-        if (told.size() < TOLD_MAX && told.add(subject)) {
-            logger.warn(text.get());
+        if (told.size() < TOLD_MAX && told.add(text)) {
+            logger.warn(text);
         }
     }
 

@@ -13,8 +13,6 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.cfg.DateTimeFeature;
-import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The codec of a family of events. A name from the log is only ever a key of a fixed table. Thread-safe. */
@@ -27,27 +25,18 @@ public final class EventCodec<T> implements Codec<T> {
     private final ObjectReader trees;
     private final Map<String, UnaryOperator<ObjectNode>> upcasters;
     private final Map<Class<?>, CheckedCodec<T>> codecs = new HashMap<>();
-    private volatile boolean hasReader;
 
     public EventCodec(ObjectMapper given, Class<T> base, List<Class<?>> further,
             Map<String, UnaryOperator<ObjectNode>> upcasters) {
         this.base = base;
         this.types = new EventTypes(given, base, further);
         this.property = types.property();
-        this.mapper = types.applyTo(keepingOffsets(given));
-        // An amount must keep its digits on its way through an upcaster.
-        this.trees = mapper.reader().with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES);
+        this.mapper = types.applyTo(ExactMappers.of(given));
+        this.trees = ExactMappers.trees(mapper);
         this.upcasters = Map.copyOf(upcasters);
         Supplier<ObjectMapper> lenient = LenientModule.lazyCopyOf(mapper);
         types.byName().values().forEach(
                 type -> codecs.put(type, new CheckedCodec<>(mapper, lenient, mapper.constructType(type), true)));
-    }
-
-    /** An application that has given its mapper a time zone has asked for times in that zone. */
-    private static ObjectMapper keepingOffsets(ObjectMapper given) {
-        return given.deserializationConfig().hasExplicitTimeZone() ? given
-                : given.rebuild().disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE).build();
     }
 
     @Override
@@ -57,7 +46,7 @@ public final class EventCodec<T> implements Codec<T> {
             throw new IllegalArgumentException(event.getClass().getName() + " is no declared event of "
                     + base.getName() + ", so nobody could read it; the events are " + types.byName().keySet());
         }
-        byte[] json = codec.encode(event, hasReader);
+        byte[] json = codec.encode(event);
         String name = nameIn(json);
         // The log keeps a value for ever, so one whose name does not lead back to its type must not enter it.
         if (typeOf(name) != event.getClass()) {
@@ -71,16 +60,13 @@ public final class EventCodec<T> implements Codec<T> {
         return json;
     }
 
-    /** Records that this program reads with the codec, so that no unreadable event is written from now on. */
-    public void onReader() {
-        if (!hasReader) {
-            hasReader = true;
-        }
+    /** Returns whether this codec can give an event of a class, or of one of its subtypes. */
+    public boolean gives(Class<?> event) {
+        return codecs.keySet().stream().anyMatch(event::isAssignableFrom);
     }
 
     @Override
     public T decode(byte[] bytes) {
-        onReader();
         byte[] json = bytes;
         String name = nameIn(json);
         String former = null;

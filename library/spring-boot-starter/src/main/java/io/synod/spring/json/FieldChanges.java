@@ -13,14 +13,10 @@ final class FieldChanges {
     /** Each compared element of an array may have to be sought among all the others. */
     private static final int SOUGHT_MAX = 100;
 
-    /** The fields that were stored with content, and of which the value has nothing. */
-    final Set<String> emptied = new TreeSet<>();
     /** The stored fields that the value has dropped. */
     final Set<String> dropped = new TreeSet<>();
     /** The value's fields that were not stored, and are null, zero, false or empty. */
     final Set<String> unfilled = new TreeSet<>();
-    /** The fields that were stored with a fraction, and are read as whole numbers. */
-    final Set<String> truncated = new TreeSet<>();
     /** Whether a dropped and an unfilled field differ only as naming strategies do. */
     boolean isRespelled;
     /** Is false if a stored zero leaves open whether its field was dropped, or was read under an alias. */
@@ -40,14 +36,8 @@ final class FieldChanges {
             List<String> added = new ArrayList<>(read.propertyNames());
             added.removeIf(stored::has);
             stored.forEachEntry((name, value) -> {
-                if (!isBlank(value) && isBlank(read.path(name))) {
-                    emptied.add(CodecWarnings.shown(name));
-                }
                 if (read.has(name)) {
                     compare(value, read.get(name));
-                    if (value.isFloatingPointNumber() && read.get(name).isIntegralNumber()) {
-                        truncated.add(CodecWarnings.shown(name));
-                    }
                 } else if (!value.isNull()) {
                     onMissing(name, value, read, added);
                 }

@@ -10,18 +10,20 @@ import tools.jackson.databind.ObjectWriter;
 /** Converts between one type and JSON with one mapper, and fails with an IllegalArgumentException. Thread-safe. */
 final class JsonBinding<T> {
 
-    private final ObjectMapper mapper;
     private final JavaType type;
     private final ObjectReader reader;
     private final ObjectWriter writer;
+    private final ObjectReader trees;
+    private final ReadBack readBack;
 
     JsonBinding(ObjectMapper mapper, JavaType type) {
-        this.mapper = mapper;
         this.type = type;
         this.reader = mapper.readerFor(type);
         // Containers and generic types need a writer for the declared type. Other values are written by their runtime
         // class, because a writer for a base class would leave out the properties of its subclasses.
         this.writer = type.isContainerType() || type.hasGenericTypes() ? mapper.writerFor(type) : mapper.writer();
+        this.trees = ExactMappers.trees(mapper);
+        this.readBack = new ReadBack(writer, trees);
     }
 
     byte[] write(T value) {
@@ -46,6 +48,12 @@ final class JsonBinding<T> {
         return value;
     }
 
+    /** Says what of a value is not in the one that was read from its JSON, or returns null. */
+    @Nullable
+    String loss(T given, T read) {
+        return readBack.loss(given, read);
+    }
+
     IllegalArgumentException refusal(String why, @Nullable Throwable cause) {
         return new IllegalArgumentException("the value is no " + type.toCanonical() + " in JSON: " + why, cause);
     }
@@ -54,7 +62,7 @@ final class JsonBinding<T> {
     @Nullable
     FieldChanges compare(byte[] stored, T read) {
         try {
-            return new FieldChanges(mapper.readTree(stored), mapper.readTree(writer.writeValueAsBytes(read)));
+            return new FieldChanges(trees.readTree(stored), trees.readTree(writer.writeValueAsBytes(read)));
         } catch (RuntimeException e) {
             return null;
         }

@@ -4,14 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.synod.Codec;
-import io.synod.LogReader;
-import io.synod.LogStream;
-import io.synod.Position;
-import io.synod.StreamEntry;
-import io.synod.SynodException;
-import io.synod.spring.container.Positions;
-import io.synod.spring.container.Projection;
-import java.time.Duration;
+import io.synod.spring.container.Warnings;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,41 +20,31 @@ import tools.jackson.databind.introspect.AnnotatedClassResolver;
 
 /**
  * Decodes for a listener whose class belongs to no family, although values name their types. The class may be one of
- * those types, and then must not get the others. Or it may be a view of what all of them have in common. It is one of
- * the types if {@code @JsonTypeName} says so, or if a value has its name. One thread at a time uses the decoder.
+ * those types, and then must not get the others. Or it may be a view of what all of them have in common. Only an
+ * annotation or a field can say which, so without one the decoder refuses a value of another type. Thread-safe.
  */
 public final class LoneTypeDecoder implements Function<byte[], @Nullable Object> {
 
     private static final String PROPERTY = "type";
-    private static final String VIEW = "view";
-    private static final String PASSES = "passes";
-    private static final int SEARCHED_MAX = 100_000;
-    private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(30);
 
     private final ObjectMapper mapper;
     private final Codec<?> codec;
-    private final Projection projection;
-    private final LogStream<byte[]> stream;
+    private final Warnings warnings;
     private final String ownName;
     private final boolean isDeclared;
-    private boolean isOneOfTheTypes;
-    private boolean hasTakenOthers;
-    private boolean needsNoSearch;
 
-    private LoneTypeDecoder(ObjectMapper mapper, Codec<?> codec, AnnotatedClass type, Projection projection) {
+    private LoneTypeDecoder(ObjectMapper mapper, Codec<?> codec, AnnotatedClass type, Warnings warnings) {
         this.mapper = mapper;
         this.codec = codec;
-        this.projection = projection;
-        this.stream = projection.hook().stream();
+        this.warnings = warnings;
         JsonTypeName name = type.getAnnotation(JsonTypeName.class);
         this.ownName = name == null || name.value().isEmpty() ? type.getRawType().getSimpleName() : name.value();
         this.isDeclared = name != null;
-        this.isOneOfTheTypes = isDeclared;
     }
 
     /** Returns a function that gives null for a value that is to be passed. */
     public static Function<byte[], @Nullable Object> of(ObjectMapper mapper, Codec<?> codec, Class<?> event,
-            Projection projection) {
+            Warnings warnings) {
         JavaType type = mapper.constructType(event);
         if (type.isContainerType() || type.isAbstract() || event.getName().matches("(java|tools\\.jackson)\\..*")) {
             return codec::decode;
@@ -71,7 +54,7 @@ public final class LoneTypeDecoder implements Function<byte[], @Nullable Object>
         if (knowsOfNames(config.classIntrospectorInstance().introspectForDeserialization(type, annotated))) {
             return codec::decode;
         }
-        return new LoneTypeDecoder(mapper, codec, annotated, projection);
+        return new LoneTypeDecoder(mapper, codec, annotated, warnings);
     }
 
     private static boolean knowsOfNames(BeanDescription bean) {
@@ -85,65 +68,16 @@ public final class LoneTypeDecoder implements Function<byte[], @Nullable Object>
     @Override
     public @Nullable Object apply(byte[] json) {
         String name = nameIn(json);
-        if (ownName.equals(name)) {
-            if (hasTakenOthers && !isOneOfTheTypes) {
-                projection.warnings().set("misread", "has read values of other types as " + ownName + " before it met"
-                        + " that type itself, and passes them from then on. Check what it has done");
-                projection.warnings().set(VIEW, null);
-            }
-            isOneOfTheTypes = true;
-            if (isDeclared) {
-                needsNoSearch = true;
-                projection.warnings().set(PASSES, null);
-            }
-        } else if (name != null && !takes(name)) {
-            projection.warnings().countPassed(CodecWarnings.shown(name));
-            return null;
+        if (name == null || name.equals(ownName)) {
+            return codec.decode(json);
         }
-        return codec.decode(json);
-    }
-
-    private boolean takes(String otherName) {
-        isOneOfTheTypes = isOneOfTheTypes || !hasTakenOthers && streamHasOwnName();
-        if (!isOneOfTheTypes && !hasTakenOthers) {
-            hasTakenOthers = true;
-            projection.warnings().set(VIEW, "reads as " + ownName + withRemedy(otherName));
-        } else if (isOneOfTheTypes && !isDeclared) {
-            projection.warnings().set(PASSES, "passes" + withRemedy(otherName));
-        } else if (isDeclared && !needsNoSearch) {
-            projection.warnings().set(PASSES, streamHasOwnName() ? null : "has found no value of the type '" + ownName
-                    + "', and passes all others. If \"type\" is ordinary data, give the class a field of that name");
-            needsNoSearch = true;
+        if (!isDeclared) {
+            throw new IllegalArgumentException("the value has the type " + CodecWarnings.shown(name) + ". Give the"
+                    + " class " + ownName + " @JsonTypeName to take only its own type, or"
+                    + " @JsonIgnoreProperties(\"type\") to take all");
         }
-        return !isOneOfTheTypes;
-    }
-
-    private String withRemedy(String otherName) {
-        return " the values of the type " + CodecWarnings.shown(otherName) + ". Give the class " + ownName
-                + " @JsonTypeName to take only its own type, or @JsonIgnoreProperties(\"type\") to take all";
-    }
-
-    private boolean streamHasOwnName() {
-        List<StreamEntry<byte[]>> last = stream.readLast(1);
-        if (last.isEmpty()) {
-            return false;
-        }
-        Position end = last.getFirst().position().next();
-        try (LogReader<byte[]> reader = stream.followAll()) {
-            for (int searched = 0; searched < SEARCHED_MAX; searched++) {
-                StreamEntry<byte[]> entry = Positions.first(reader, end, SEARCH_TIMEOUT);
-                if (entry == null || !Positions.isBefore(entry.position(), end)) {
-                    return false;
-                }
-                if (!entry.isErased() && ownName.equals(nameIn(entry.value()))) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new SynodException("interrupted while searching for a value of the type " + ownName, e);
-        }
+        warnings.countPassed(CodecWarnings.shown(name));
+        return null;
     }
 
     /** Returns null also for malformed JSON, which the codec then reports. */

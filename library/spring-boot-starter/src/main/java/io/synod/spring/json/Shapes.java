@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Remembers which shapes of JSON have been checked, so that a costly check runs once for each and not for each value. A
- * shape is a hash of the fields' names, their nesting, and which are null, fractions or empty lists. Thread-safe.
+ * shape is a hash of the fields' names, their nesting, and which are null or empty lists. Thread-safe.
  */
 final class Shapes {
 
@@ -51,7 +51,7 @@ final class Shapes {
                 at = textEnd + 1;
             } else if (next == '{' || next == '}') {
                 depth += next == '{' ? 1 : -1;
-            } else if ((next == ':' || next == 'n' || next == '.' || next == '[' && at < json.length && json[at] == ']')
+            } else if ((next == ':' || next == 'n' || next == '[' && at < json.length && json[at] == ']')
                     && depth <= depthMax) {
                 long name = depth * 257L + next;
                 while (textStart < textEnd) {

@@ -118,12 +118,13 @@ final class ListenerCodecs {
         static Function<byte[], @Nullable Object> decoder(ConfigurableListableBeanFactory beans, Codec<?> codec,
                 List<ListenerMethod> methods, Projection projection) {
             if (codec instanceof EventCodec<?> events) {
-                events.onReader();
+                methods.forEach(one -> one.method.require(events.gives(one.eventClass), "can never be called, because"
+                        + " its codec declares no " + one.eventClass.getName() + "; add that type to the codec"));
                 projection.warnings().include(events::misreadings);
             }
             if (codec instanceof JacksonCodec<?> && methods.size() == 1) {
                 return LoneTypeDecoder.of(beans.getBeanProvider(JsonMapper.class).getIfUnique(JsonMapper::shared),
-                        codec, methods.getFirst().eventClass, projection);
+                        codec, methods.getFirst().eventClass, projection.warnings());
             }
             return ofEveryValue(codec);
         }

@@ -1,15 +1,20 @@
 package io.synod.spring.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.synod.Codec;
+import io.synod.spring.JacksonCodec;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Listeners whose streams have types of events that they do not declare. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -23,8 +28,6 @@ class ForeignEventsTests extends Applications {
 
     @JsonTypeName("Paid")
     record Declared(int order) {}
-
-    record View(int order) {}
 
     sealed interface Order {}
 
@@ -55,11 +58,16 @@ class ForeignEventsTests extends Applications {
     }
 
     @Test
-    void aClassWhoseNameIsInTheStreamsGetsNoOtherTypeAlsoAfterARestart(CapturedOutput output) {
-        run(new Taking<Paid>() {}, CANCELLED, PAID, "{\"order\":3}");
-        run(new Taking<Paid>() {}, CANCELLED);
+    void aClassThatDoesNotSayWhatItTakesIsStuckAtAnotherTypeUntilItDoes() {
+        SynodListeners listeners = start(new Taking<Paid>() {});
+        append(PAID, "{\"order\":3}");
+        append(CANCELLED);
+        awaitProblem(listeners, "'Cancelled'", "@JsonTypeName", "@JsonIgnoreProperties");
         assertThat(got).containsExactly(new Paid(2), new Paid(3));
-        assertThat(output).contains("'c' passes the values of the type 'Cancelled'");
+        listeners.stop();
+
+        run(new Taking<Declared>() {}, PAID);
+        assertThat(got).containsExactly(new Paid(2), new Paid(3), new Declared(2));
     }
 
     @Test
@@ -81,35 +89,30 @@ class ForeignEventsTests extends Applications {
     }
 
     @Test
-    void aViewOfAllTypesGoesOnWithAWarning(CapturedOutput output) {
-        run(new Taking<View>() {}, CANCELLED, PAID, CANCELLED);
-        assertThat(got).containsExactly(new View(1), new View(2), new View(1));
-        assertThat(output).containsOnlyOnce("'c' reads as View the values of the type 'Cancelled'");
-    }
-
-    @Test
-    void aClassThatTurnsOutToBeNoViewSaysSoInHealth() {
-        SynodListeners listeners = start(new Taking<Paid>() {});
-        reach(listeners, append(CANCELLED));
-        reach(listeners, append(PAID, CANCELLED));
-        assertThat(got).containsExactly(new Paid(1), new Paid(2));
-        assertThat(new ListenerHealthIndicator(listeners).health().toString())
-                .contains("'c' has read values of other types as Paid");
-    }
-
-    @Test
-    void healthCountsPassedValuesAndWarnsWhileTheDeclaredTypeDoesNotOccur() {
+    void healthCountsPassedValues() {
         SynodListeners listeners = start(new Taking<Declared>() {});
-        reach(listeners, append(CANCELLED));
-        Shops.awaitHealth(listeners, "UP", "has found no value of the type 'Paid'");
-        reach(listeners, append(PAID, CANCELLED));
+        reach(listeners, append(CANCELLED, PAID, CANCELLED));
         assertThat(Shops.health(listeners)).contains("passed={'Cancelled'=2}").doesNotContain("warning");
     }
 
+    interface Open {}
+
+    record Listed() implements Open {}
+
+    record Forgotten() implements Open {}
+
+    static class OpenFamily {
+        @Bean
+        Codec<Open> codec() {
+            return JacksonCodec.events(JsonMapper.shared(), Open.class, Listed.class);
+        }
+    }
+
     @Test
-    void healthWarnsOfValuesThatAClassWithoutANamePasses() {
-        SynodListeners listeners = start(new Taking<Paid>() {});
-        reach(listeners, append(PAID, CANCELLED));
-        Shops.awaitHealth(listeners, "UP", "passes the values of the type 'Cancelled'");
+    void aMethodForATypeThatItsCodecNeverGivesDoesNotStart() {
+        assertThatThrownBy(() -> start(OpenFamily.class, new Taking<Forgotten>() {}))
+                .hasMessageContainingAll("can never be called", "$Forgotten");
+        reach(start(OpenFamily.class, new Taking<Open>() {}), append("{\"type\":\"Listed\"}"));
+        assertThat(got).containsExactly(new Listed());
     }
 }
