@@ -31,7 +31,7 @@ class AggregateRunTests {
 
         System.out.println(totals.describe());
         assertThat(totals.failures()).isEmpty();
-        assertThat(totals.faults().commands).containsKeys("plain", "declined", "keyed", "repeating", "abandoned",
+        assertThat(totals.faults().commands).containsKeys("plain", "declined", "keyed", "abandoned",
                 "unknown", "shared append", "guarded append", "continued", "met an erasure", "state gone",
                 "folded in place", "folded its own events", "killed in an erasure", "told of a repeat");
         if (Seeds.areAllRun()) {
@@ -50,9 +50,6 @@ class AggregateRunTests {
                 Arguments.of("declines on a kept state", AggregateMachine.Command.class, "KeptState.predates", STALE),
                 Arguments.of("declines on an append that has failed", machine, "AggregateMachine.leavesOpen",
                         UNWRITTEN),
-                Arguments.of("folds a repeat under a key", machine, "AggregateMachine$Batch.mayRepeat",
-                        "a command .* out of place"),
-                Arguments.of("repeats a key on a kept state", machine, "AggregateMachine.escapesGuard", STALE),
                 Arguments.of("takes an overtaken decision", machine, "AggregateMachine.isOvertaken",
                         "a command .* writes .* lacks"),
                 Arguments.of("decides again after an unknown outcome", machine, "AggregateMachine.isUnknown",

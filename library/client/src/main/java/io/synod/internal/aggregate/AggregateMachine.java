@@ -160,11 +160,6 @@ public final class AggregateMachine<S, C> {
         boolean hidesState() {
             return isInPlace || values == 0 || appends.getFirst().hasKey();
         }
-
-        /** A repeat under a key of the decision succeeds without writing, so only a read tells the state after it. */
-        boolean mayRepeat() {
-            return appends.getFirst().hasKey() && commands.getFirst().key == null;
-        }
     }
 
     private final String stream;
@@ -365,13 +360,9 @@ public final class AggregateMachine<S, C> {
                 : last.hidesState() || last.state != step.state;
     }
 
-    /** A used key is judged before the guard (rule T4), and a guard may have made an append too large. */
+    /** A move leaves no room for a guard, and a guard may have made an append too large. */
     private boolean takesMark(Command command, AtomicAppend append) {
-        return !command.isAlone && append.moves().isEmpty() && !escapesGuard(command, append);
-    }
-
-    private boolean escapesGuard(Command command, AtomicAppend append) {
-        return append.hasKey() && command.key == null;
+        return !command.isAlone && append.moves().isEmpty();
     }
 
     private void add(Command command, AtomicAppend append, S after) {
@@ -434,7 +425,7 @@ public final class AggregateMachine<S, C> {
 
     private void advance(Batch batch, ValueOutcome.@Nullable Decided at, long nowNanos) {
         KeptState<S> before = Objects.requireNonNull(kept);
-        if (at == null || at.index() < 0 || batch.mayRepeat() || !at.log().equals(before.log())
+        if (at == null || at.index() < 0 || !at.log().equals(before.log())
                 || batch.hidesState() && before.read().checked() == 0) {
             isStale = true;
             dropBatches(nowNanos);

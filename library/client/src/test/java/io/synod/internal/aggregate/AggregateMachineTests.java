@@ -72,8 +72,8 @@ class AggregateMachineTests {
         }
     }
 
-    private static AtomicAppend event(boolean hasKey, AtomicAppend.Move... moves) {
-        return AtomicAppend.of(hasKey,
+    private static AtomicAppend event(AtomicAppend.Move... moves) {
+        return AtomicAppend.of(false,
                 List.of(new AtomicAppend.Value(new Labels(List.of("s"), Map.of()), Bytes.ofUtf8("x"))), List.of(moves),
                 List.of());
     }
@@ -83,7 +83,7 @@ class AggregateMachineTests {
     }
 
     private Caller writer() {
-        return new Caller().decide(event(false));
+        return new Caller().decide(event());
     }
 
     private List<Caller> woken() {
@@ -108,7 +108,7 @@ class AggregateMachineTests {
         Caller second = new Caller();
 
         assertThat(second.read("ax")).isFalse();
-        AtomicAppend sent = second.decide(event(false)).send();
+        AtomicAppend sent = second.decide(event()).send();
         assertThat(sent.mark()).isEqualTo(8);
         assertThat(sent.conditions()).as("the learner lags")
                 .containsExactly(new AtomicAppend.Condition("s", new LogPosition(6, 1)));
@@ -121,7 +121,7 @@ class AggregateMachineTests {
         for (int instance = 6; instance < 8; instance++) {
             Caller caller = new Caller();
             assertThat(caller.read("a")).isTrue();
-            assertThat(caller.decide(event(false)).send().mark()).isEqualTo(offered);
+            assertThat(caller.decide(event()).send().mark()).isEqualTo(offered);
             caller.hear(at(instance, 0));
         }
     }
@@ -134,7 +134,7 @@ class AggregateMachineTests {
         caller.hear(taken);
 
         assertThat(caller.read("a")).isTrue();
-        assertThat(caller.decide(event(false)).send().mark()).isEqualTo(AtomicAppend.NO_MARK);
+        assertThat(caller.decide(event()).send().mark()).isEqualTo(AtomicAppend.NO_MARK);
         caller.hear(taken);
         assertThat(caller.next()).isEqualTo(new End<String>(taken));
     }
@@ -153,7 +153,7 @@ class AggregateMachineTests {
 
     @Test
     void t18AnAppendWithoutAGuardConfirmsNoLaterCall() {
-        AtomicAppend moving = event(false, new AtomicAppend.Move("c", LogPosition.NOWHERE, LogPosition.atStartOf(2)));
+        AtomicAppend moving = event(new AtomicAppend.Move("c", LogPosition.NOWHERE, LogPosition.atStartOf(2)));
         Caller sender = new Caller().decide(moving);
         sender.read("a");
         sender.decide(moving);
@@ -162,15 +162,6 @@ class AggregateMachineTests {
         sender.hear(at(6, 0));
 
         assertThat(later.next()).isInstanceOf(Read.class);
-    }
-
-    @Test
-    void t18AKeyIsSentOnlyOnAStateThatWasConfirmedAfterTheCall() {
-        Caller keyed = new Caller().decide(event(true));
-
-        assertThat(keyed.next()).isInstanceOf(Read.class);
-        assertThat(keyed.read("ab")).isTrue();
-        assertThat(keyed.decide(event(true)).send().hasKey()).isTrue();
     }
 
     @Test
@@ -210,8 +201,8 @@ class AggregateMachineTests {
         assertThat(first.send().values()).hasSize(2);
         first.hear(denied);
         first.read("a");
-        first.decide(event(false));
-        second.decide(event(false));
+        first.decide(event());
+        second.decide(event());
 
         assertThat(first.send().values()).hasSize(1);
         first.hear(denied);
@@ -226,7 +217,7 @@ class AggregateMachineTests {
         assertThat(machine.abandon(first.command, nanos)).isFalse();
         assertThat(woken()).contains(second);
         second.read("a");
-        assertThat(second.decide(event(false)).send().values()).hasSize(1);
+        assertThat(second.decide(event()).send().values()).hasSize(1);
         assertThat(machine.abandon(second.command, nanos)).isTrue();
     }
 
@@ -245,7 +236,7 @@ class AggregateMachineTests {
         Caller slow = new Caller();
         Decide<String> on = (Decide<String>) slow.next();
         new Caller().decide(null).read(on.state());
-        machine.onDecided(slow.command, on, event(false), "ax", nanos);
+        machine.onDecided(slow.command, on, event(), "ax", nanos);
 
         assertThat(slow.next()).isInstanceOf(Send.class);
     }
@@ -253,7 +244,7 @@ class AggregateMachineTests {
     @Test
     void aCommandWithAMoveReadsOnceIfAPositionIsGone() {
         AppendOutcome gone = new AppendOutcome.Impossible(Obstacle.GONE, "dropped");
-        AtomicAppend moving = event(false, new AtomicAppend.Move("c", LogPosition.NOWHERE, LogPosition.atStartOf(2)));
+        AtomicAppend moving = event(new AtomicAppend.Move("c", LogPosition.NOWHERE, LogPosition.atStartOf(2)));
         Caller caller = new Caller().decide(moving);
         assertThat(caller.read("a")).as("a move leaves no room for a guard").isTrue();
         caller.decide(moving).send();

@@ -2,7 +2,6 @@ package io.synod.simulation.call;
 
 import io.synod.internal.aggregate.AggregateMachine;
 import io.synod.model.Selection;
-import io.synod.model.Write;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.simulation.learner.Answer;
 import io.synod.simulation.random.SeededRandom;
@@ -50,8 +49,6 @@ public final class SimulatedAggregate implements Application {
     final SeededRandom random;
     /** Whether calls have keys, and states may be folded in place. Such commands share no appends. */
     final boolean hasRequests;
-    /** The last acknowledged write under a key, by its stream. Later commands repeat it. */
-    final Map<String, Write> keyed = new HashMap<>();
 
     private final EventQueue events;
     private final Reads reads;

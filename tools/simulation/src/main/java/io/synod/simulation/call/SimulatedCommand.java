@@ -17,7 +17,6 @@ import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -33,10 +32,6 @@ final class SimulatedCommand {
     private static final long STEP_NANOS_MAX = 3_000_000L;
     private static final long PATIENCE_NANOS_MAX = 300_000_000L;
 
-    private enum Kind {
-        PLAIN, DECLINING, KEYED, REPEATING
-    }
-
     final SimulatedAggregate.Kept kept;
 
     private final SimulatedAggregate aggregate;
@@ -45,7 +40,7 @@ final class SimulatedCommand {
     private final AggregateMachine<List<String>, SimulatedCommand> machine;
     private final AggregateMachine<List<String>, SimulatedCommand>.Command command;
     private final CommandCall call;
-    private final Kind kind;
+    private final boolean declines;
     private final @Nullable String key;
     /** Nobody waits long in the library's queue, so the machine must not rely on it. */
     private final boolean skipsQueue;
@@ -64,10 +59,7 @@ final class SimulatedCommand {
         this.key = aggregate.drawKey(kept.stream);
         this.call = host.history().command(aggregate.toString(), kept.stream, key);
         this.command = machine.call(this, key, random.chance(0.1), host.nowNanos());
-        this.kind = random.nextBoolean() ? Kind.PLAIN
-                : key != null ? Kind.DECLINING
-                        : random.pick(Kind.DECLINING, Kind.DECLINING, Kind.DECLINING, Kind.KEYED, Kind.REPEATING,
-                                Kind.REPEATING);
+        this.declines = random.chance(key == null ? 0.25 : 0.5);
         this.skipsQueue = random.chance(0.15);
     }
 
@@ -205,8 +197,7 @@ final class SimulatedCommand {
 
     private void decide(AggregateMachine.Decide<List<String>> on) {
         refuseAttempt();
-        Write made = kind == Kind.DECLINING || host.isResting() ? null
-                : kind == Kind.REPEATING ? aggregate.keyed.get(kept.stream) : newWrite();
+        Write made = declines || host.isResting() ? null : newWrite();
         List<String> ids = made == null ? List.of() : made.values().stream()
                 .filter(value -> value.streams().contains(kept.stream)).map(Write.Value::id).toList();
         write = made;
@@ -236,7 +227,7 @@ final class SimulatedCommand {
         if (key != null) {
             values.add(new Write.Value(aggregate.writes.newId(), List.of(kept.stream), null));
         }
-        return new Write(values, List.of(), kind == Kind.KEYED ? "command-" + values.getFirst().id() : key, null);
+        return new Write(values, List.of(), key, null);
     }
 
     private Write.Value firstEventOf(Write made) {
@@ -285,11 +276,8 @@ final class SimulatedCommand {
                 if (key != null) {
                     call.returned(seen, firstEventOf(Objects.requireNonNull(write)).id());
                 }
-                if (kind == Kind.KEYED) {
-                    aggregate.keyed.put(kept.stream, Objects.requireNonNull(write));
-                }
             }
-            finish(told instanceof ValueOutcome.Decided ? kind.name().toLowerCase(Locale.ROOT) : "unknown");
+            finish(!(told instanceof ValueOutcome.Decided) ? "unknown" : key == null ? "plain" : "keyed");
         } else {
             finish("refused");
         }
