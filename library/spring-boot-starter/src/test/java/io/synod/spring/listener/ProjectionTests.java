@@ -213,7 +213,7 @@ class ProjectionTests extends Applications {
         until(() -> {
             log.append("x".repeat(300_000)).join();
             reach(listeners, append(""));
-            return !log.stream("s").read().values().contains("b");
+            return !log.stream("s").readRetained().values().contains("b");
         });
         operate("retry", bad);
         until(() -> String.valueOf(listeners.status("c").lastError()).contains("LogGoneException"));
