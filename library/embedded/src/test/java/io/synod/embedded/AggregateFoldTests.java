@@ -289,7 +289,8 @@ class AggregateFoldTests {
 
         if (erases) {
             var _ = log.erase(stream + 0);
-            assertThat(counts.read(stream)).isEqualTo(events - 1);
+            assertThatThrownBy(() -> counts.read(stream)).as("only a new load finds the erased first event")
+                    .hasMessageContaining("ifErasedFrom");
         } else {
             assertThat(counts.read(stream)).isEqualTo(events).isEqualTo(folded.get());
         }

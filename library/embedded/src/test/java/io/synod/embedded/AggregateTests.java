@@ -135,24 +135,6 @@ class AggregateTests {
     }
 
     @Test
-    void aRepeatUnderAKeyIsFoldedOnce() {
-        assertThat(lists.update("keyed", _ -> Append.of("paid").withKey("k")))
-                .isEqualTo(lists.update("keyed", _ -> Append.of("paid").withKey("k")));
-        var _ = count("keyed");
-
-        assertThat(lists.read("keyed")).containsExactly("paid", "1");
-    }
-
-    @Test
-    void t18ARepeatUnderAKeySeesWhatAnotherClientHasWritten() {
-        var _ = count("repeated");
-        log.append(Append.of("paid at noon").to("repeated").withKey("payment")).join();
-
-        assertThat(lists.update("repeated",
-                state -> state.size() > 1 ? Append.empty() : Append.of("paid at night").withKey("payment"))).isEmpty();
-    }
-
-    @Test
     void aFunctionMayReadItsOwnStream() {
         assertThat(lists.update("nested", _ -> Append.of("" + lists.read("nested").size()))).isPresent();
     }

@@ -21,14 +21,15 @@ final class LocalAggregate implements CommandCalls, RequestCalls {
     private final Aggregate<List<String>, String> inPlace;
 
     LocalAggregate(Log<String> log) {
-        aggregate = log.aggregate(new ArrayList<>(), (ids, text) -> {
+        // The checker knows which events are erased, so a command may decide on those that are left.
+        aggregate = log.<List<String>>aggregate(new ArrayList<>(), (ids, text) -> {
             ids.add(Payload.idOf(text));
             return ids;
-        }, ArrayList::new);
-        inPlace = log.aggregateFrom(ArrayList::new, (ids, event) -> {
+        }, ArrayList::new).ifErasedFrom(ArrayList::new);
+        inPlace = log.<List<String>>aggregateFrom(ArrayList::new, (ids, event) -> {
             ids.add(Payload.idOf(event.value()));
             return ids;
-        });
+        }).ifErasedFrom(ArrayList::new);
     }
 
     private static Append<String> appendOf(Decision decision, Write write) {
