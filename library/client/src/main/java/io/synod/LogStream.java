@@ -1,6 +1,5 @@
 package io.synod;
 
-import io.synod.cluster.TimeGate;
 import io.synod.internal.read.LogPages;
 import io.synod.internal.read.ReadResult;
 import io.synod.internal.read.learner.Learners;
@@ -94,11 +93,6 @@ public final class LogStream<T> {
 
     ReadResult readAfter(ReadResult earlier, boolean needsWhole, @Nullable LogEnd seen, Entries entries) {
         return ask(() -> pages.readAfter(earlier.log(), earlier.next(), needsWhole, seen, entries));
-    }
-
-    /** Reads the streams, and keeps no value. The starter calls this by reflection, since it is no public API. */
-    boolean hasErased(@Nullable Position from) {
-        return read(from, false, null, new Entries(new TimeGate(Long.MAX_VALUE), false)).hasOmittedErased();
     }
 
     private History<T> history(@Nullable Position from, boolean needsWhole) {
