@@ -1,7 +1,6 @@
 package io.synod.spring.jdbc;
 
 import io.synod.ConsumerClaim;
-import io.synod.Position;
 import io.synod.SynodException;
 import io.synod.spring.container.Positions;
 import io.synod.spring.container.Projection;

@@ -14,6 +14,7 @@ import jakarta.persistence.Id;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -130,7 +131,7 @@ class TransactionTests extends Applications {
         assertThat(output).doesNotContain(WARNING);
     }
 
-    class Calling {
+    static class Calling {
         private final BiConsumer<String, Position> method;
 
         Calling(BiConsumer<String, Position> method) {
@@ -170,14 +171,13 @@ class TransactionTests extends Applications {
 
     @Test
     void aListenerCannotAppendWithoutAKey() {
-        Runnable plain = () -> log.append(Append.of("x").to("charges")).join();
         transactions.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        List<Runnable> ways = List.of(() -> transactions.executeWithoutResult(_ -> plain.run()),
-                () -> log.append("x").join(), () -> log.stream("charges").update(_ -> Append.of("x")).orElseThrow(),
-                () -> log.aggregate("", String::concat).update("charges", _ -> Append.of("x")).orElseThrow());
+        List<Callable<?>> ways = List.of(() -> transactions.execute(_ -> log.append("x").join()),
+                () -> log.append("x").join(), () -> log.stream("charges").update(_ -> Append.of("x")),
+                () -> log.aggregate("", String::concat).update("charges", _ -> Append.of("x")));
         SynodListeners listeners = start(manager, new Calling((_, _) -> {
-            ways.forEach(way -> assertThatThrownBy(way::run).isInstanceOf(IllegalStateException.class));
-            plain.run();
+            ways.forEach(way -> assertThatThrownBy(way::call).isInstanceOf(IllegalStateException.class));
+            log.append(Append.of("x").to("charges")).join();
         }));
         append("a");
 
