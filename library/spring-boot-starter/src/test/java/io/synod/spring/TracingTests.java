@@ -149,7 +149,7 @@ class TracingTests {
     @Test
     void aBatchShowsInTheTraceOfEachAppendWithItsFailure() {
         withLog(EmbeddedSynod::inMemory, log -> {
-            in("one", () -> log.append(EVENT.and("more")).join());
+            in("one", () -> log.append(EVENT.and("more").to("s")).join());
             in("two", () -> log.append(EVENT).join());
             List<StreamEntry<String>> entries = log.stream().read().entries();
             HandlerObservations handlers = new HandlerObservations(registry);
