@@ -307,7 +307,7 @@ final class AggregateCall<S, T> {
             thrown = thrown == null || key == null ? thrown : key.explain(thrown, command.hasErased());
         } else if (command.hasErased()) {
             if (key != null) {
-                key.requireUnused(log, command.basis().log(), command.basis().next(), streams);
+                key.requireUnused(log, command.basis().log(), streams);
             }
             // The function does not run again if the read that found the erasure has given the same state.
             thrown = isRefused(true) ? erased() : thrown;

@@ -1,9 +1,7 @@
 package io.synod;
 
-import io.synod.internal.Failure;
 import io.synod.internal.aggregate.WrittenKeys;
 import io.synod.protocol.LogId;
-import io.synod.protocol.LogPosition;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -58,29 +56,31 @@ final class CallKey {
     }
 
     /** Returns what the caller is told after an append under this key has failed. */
-    Throwable explain(Throwable failure, boolean hasErased) {
+    Throwable explain(Throwable failure, boolean mayLackFirst) {
         isRefused = failure instanceof RefusedException refused
                 && refused.reason() == RefusedException.Reason.KEY_OF_ANOTHER_VALUE;
-        return isRefused && hasErased ? new RepeatedCommandException(text, null) : failure;
+        return isRefused && mayLackFirst ? new RepeatedCommandException(text, null) : failure;
     }
 
     /**
-     * Asks the log about the key, since erased events have lost their headers. The question is an append without values
-     * whose condition the erased event breaks, so it does not use the key up (rules T3 and T4).
+     * Asks the log about the key, since the first call's events may be erased, dropped, or before the part that was
+     * read. The question is an append without values whose condition fails, so it does not use the key up (rules T3 and
+     * T4). That condition would hold for streams that have never had a value, and no call has written to those.
      */
-    <T> void requireUnused(Log<T> log, LogId in, LogPosition readTo, List<String> streams) {
+    <T> void requireUnused(Log<T> log, LogId in, List<String> streams) {
+        LogStream<byte[]> view = log.withCodec(Codec.BYTES).matching(streams);
+        if (view.readLast(1).isEmpty()) {
+            History<byte[]> all = view.readRetained();
+            if (all.isComplete() && !all.hasErased()) {
+                return;
+            }
+        }
         Append<T> probe = Append.<T>empty().withKey(text);
         for (String stream : streams) {
             probe = probe.ifUnchanged(stream, Position.of(in, 1, 0));
         }
         try {
-            // A learner of 0.4.0 calls every stream erased, even one without values, whose condition would hold.
-            if (log.pages(streams).probe(in, readTo.instance()).losses() != null
-                    || !log.withCodec(Codec.BYTES).stream(streams.toArray(String[]::new)).readLast(1).isEmpty()) {
-                var unused = log.append(probe).get();
-            }
-        } catch (Failure e) {
-            throw SynodException.of(e);
+            var unused = log.append(probe).get();
         } catch (ExecutionException e) {
             SynodException why = e.getCause() instanceof SynodException told ? told : SynodException.of(e);
             if (!(why instanceof ConflictException || why instanceof LogGoneException

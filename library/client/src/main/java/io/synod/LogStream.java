@@ -160,7 +160,19 @@ public final class LogStream<T> {
      *     asked about that
      */
     public Optional<Position> update(Position from, Function<? super History<T>, Append<? extends T>> decide) {
-        return new Update<>(log, this, names, Objects.requireNonNull(from, "from"), false, null).run(decide);
+        return update(from, null, decide);
+    }
+
+    /**
+     * Works as {@link #update(Position, Function)} does, under an idempotency key.
+     *
+     * @param key identifies the request; null for none
+     * @throws RepeatedCommandException if the first call's values are erased, or lie before the position
+     */
+    public Optional<Position> update(Position from, @Nullable String key,
+            Function<? super History<T>, Append<? extends T>> decide) {
+        Objects.requireNonNull(from, "from");
+        return CallKey.run(key, own -> new Update<>(log, this, names, from, false, own).run(decide));
     }
 
     /**
@@ -168,7 +180,18 @@ public final class LogStream<T> {
      * decision needs none of the lost values, or asks {@link History#isComplete} and {@link History#hasErased} itself.
      */
     public Optional<Position> updateRetained(Function<? super History<T>, Append<? extends T>> decide) {
-        return new Update<>(log, this, names, null, false, null).run(decide);
+        return updateRetained(null, decide);
+    }
+
+    /**
+     * Works as {@link #updateRetained(Function)} does, under an idempotency key.
+     *
+     * @param key identifies the request; null for none
+     * @throws RepeatedCommandException if the first call's values are erased or dropped
+     */
+    public Optional<Position> updateRetained(@Nullable String key,
+            Function<? super History<T>, Append<? extends T>> decide) {
+        return CallKey.run(key, own -> new Update<>(log, this, names, null, false, own).run(decide));
     }
 
     /**

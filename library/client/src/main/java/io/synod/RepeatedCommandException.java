@@ -14,11 +14,11 @@ public final class RepeatedCommandException extends SynodException {
     /** Creates an exception with the position of the earlier command's first value, or null if that is not known. */
     public RepeatedCommandException(String key, @Nullable Position first) {
         super("a command with the key '" + key + "' was already written"
-                + (first == null ? ", and its events may be erased" : " at " + first));
+                + (first == null ? ", and its events are erased or outside the history" : " at " + first));
         this.first = first == null ? null : first.toString();
     }
 
-    /** Returns the position of the earlier command's first value; empty if an erasure has hidden it. */
+    /** Returns the position of the earlier command's first value; empty if the history lacks that value. */
     public Optional<Position> position() {
         return Optional.ofNullable(first).map(Position::parse);
     }

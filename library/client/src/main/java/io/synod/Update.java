@@ -150,8 +150,8 @@ final class Update<T> {
             failure = e;
         }
         if (outcome == null) {
-            if (key != null && machine.isConfirmed() && known.end().hasOmittedErased()) {
-                key.requireUnused(log, known.end().log(), known.end().next(), streams);
+            if (key != null && machine.isConfirmed() && isPartial(known.end())) {
+                key.requireUnused(log, known.end().log(), streams);
             }
             return machine.onUnwritten();
         }
@@ -161,7 +161,7 @@ final class Update<T> {
         } catch (ExecutionException e) {
             failure = e.getCause() instanceof SynodException told ? told : SynodException.of(e);
             if (key != null && machine.isConfirmed()) {
-                failure = key.explain(failure, known.end().hasOmittedErased());
+                failure = key.explain(failure, isPartial(known.end()));
             }
             return afterRefusal(failure, machine);
         } catch (InterruptedException e) {
@@ -198,6 +198,11 @@ final class Update<T> {
             }
             thrown = refusal;
         }
+    }
+
+    /** Returns whether the streams may have had values that the history lacks. */
+    private boolean isPartial(ReadResult end) {
+        return end.hasOmittedErased() || !end.isComplete() || from != null;
     }
 
     /** Returns whether this is a call of {@link LogStream#updateRetained}. */

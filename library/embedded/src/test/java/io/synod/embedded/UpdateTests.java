@@ -12,7 +12,9 @@ import io.synod.ConflictException;
 import io.synod.History;
 import io.synod.Log;
 import io.synod.LogGoneException;
+import io.synod.LogStream;
 import io.synod.Position;
+import io.synod.RepeatedCommandException;
 import io.synod.Synod;
 import io.synod.storage.StoreDirectory;
 import java.io.IOException;
@@ -149,6 +151,30 @@ class UpdateTests {
                 return Append.empty();
             });
             assertThat(decisions).hasValue(1);
+        }
+    }
+
+    @Test
+    void t20ARepeatIsRecognizedAlsoWhereItsHistoryLacksTheFirstCall() {
+        try (Synod synod = open()) {
+            Log<String> log = synod.log(Codec.TEXT);
+            LogStream<String> wallet = log.stream("wallet");
+            Position begin = wallet.read().next();
+            assertThat(wallet.update(begin, "pay", _ -> Append.empty())).as("leaves the key unused").isEmpty();
+            Position paid = wallet.update(begin, "pay", _ -> Append.of("paid")).orElseThrow();
+
+            assertThat(wallet.update(begin, "pay", _ -> Append.empty())).contains(paid);
+            assertThat(wallet.updateRetained("pay", _ -> Append.empty())).contains(paid);
+            Position after = wallet.read().next();
+            assertThatThrownBy(() -> wallet.update(after, "pay", _ -> Append.empty()))
+                    .isInstanceOf(RepeatedCommandException.class);
+            fillUntilDropped(log, "wallet");
+            assertThatThrownBy(() -> wallet.updateRetained("pay", _ -> Append.empty()))
+                    .isInstanceOf(RepeatedCommandException.class);
+            assertThatThrownBy(() -> wallet.updateRetained("pay", _ -> Append.of("paid")))
+                    .isInstanceOf(RepeatedCommandException.class);
+            assertThat(wallet.updateRetained("other", _ -> Append.empty())).isEmpty();
+            assertThat(wallet.updateRetained("other", _ -> Append.of("paid"))).isPresent();
         }
     }
 
