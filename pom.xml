@@ -38,6 +38,7 @@
   <modules>
     <module>library/bom</module>
     <module>common</module>
+    <module>cluster</module>
     <module>library/client</module>
     <module>server/storage</module>
     <module>server/node</module>
@@ -131,6 +132,11 @@
       <dependency>
         <groupId>io.synod</groupId>
         <artifactId>synod-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.synod</groupId>
+        <artifactId>synod-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

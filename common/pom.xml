@@ -21,23 +21,7 @@
     <synod.lint.fork>true</synod.lint.fork>
     <synod.lint.tier>4</synod.lint.tier>
     <synod.test.forks>2</synod.test.forks>
-    <synod.phase.relocation>process-classes</synod.phase.relocation>
-    <synod.relocated>${tools.jackson.core:jackson-core:jar};${org.yaml:snakeyaml:jar}</synod.relocated>
   </properties>
-
-  <dependencies>
-    <!-- The jar has relocated copies of these libraries, so applications do not get them as dependencies. -->
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-      <optional>true</optional>
-    </dependency>
-  </dependencies>
 
   <build>
     <plugins>

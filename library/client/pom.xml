@@ -25,7 +25,7 @@
   <dependencies>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-common</artifactId>
+      <artifactId>synod-cluster</artifactId>
     </dependency>
     <!-- The jar has a relocated copy of ASM, so applications do not get it as a dependency. -->
     <dependency>

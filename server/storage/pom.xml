@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-common</artifactId>
+      <artifactId>synod-cluster</artifactId>
     </dependency>
     <!-- The linters check @GuardedBy, and nothing needs it at run time. -->
     <dependency>

@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>io.synod</groupId>
-      <artifactId>synod-common</artifactId>
+      <artifactId>synod-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>io.synod</groupId>

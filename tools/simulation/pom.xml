@@ -69,6 +69,7 @@
           <!-- KeptSeedsTests runs unit tests of these modules against mutants. -->
           <additionalClasspathElements>
             <element>${project.basedir}/../../common/target/test-classes</element>
+            <element>${project.basedir}/../../cluster/target/test-classes</element>
             <element>${project.basedir}/../../server/node/target/test-classes</element>
           </additionalClasspathElements>
           <systemPropertyVariables>

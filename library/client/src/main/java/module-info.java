@@ -5,6 +5,7 @@
  */
 @SuppressWarnings("module") // the modules that the exports name are compiled later
 open module synod.client {
+    requires synod.cluster;
     requires synod.common;
     requires java.net.http;
     // The library makes stored objects without running their constructors.
@@ -20,6 +21,7 @@ open module synod.client {
     exports io.synod.internal to synod.embedded, synod.testing;
     exports io.synod.internal.append to synod.embedded;
     exports io.synod.internal.attach to synod.embedded, synod.spring.boot.starter;
+    exports io.synod.internal.consumer to synod.spring.boot.starter;
     exports io.synod.internal.read to synod.embedded;
     exports io.synod.internal.read.learner to synod.embedded;
     exports io.synod.internal.read.local to synod.embedded;

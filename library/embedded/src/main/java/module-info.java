@@ -5,6 +5,7 @@
 @SuppressWarnings("module") // the module that an export names is compiled later
 open module synod.embedded {
     requires transitive synod.client;
+    requires synod.cluster;
     requires synod.common;
     requires synod.node;
     requires synod.storage;

@@ -7,6 +7,7 @@ open module synod.spring.boot.starter {
     // An application that reads one automatic module reads all of them, and so all of Spring.
     requires transitive spring.boot.autoconfigure;
     requires java.sql;
+    requires synod.cluster;
     requires synod.common;
     // Spring's own jars cannot say that they need this module.
     requires org.apache.commons.logging;

@@ -4,6 +4,7 @@ open module synod.testing {
     requires transitive synod.embedded;
     // The jar of Testcontainers has no name of its own, so Java derives this name from the name of the file.
     requires transitive testcontainers;
+    requires synod.cluster;
     requires synod.common;
     requires com.github.dockerjava.api;
     requires java.net.http;

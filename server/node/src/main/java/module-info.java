@@ -4,6 +4,7 @@
  */
 @SuppressWarnings("module") // the modules that the exports name are compiled later
 open module synod.node {
+    requires synod.cluster;
     requires synod.common;
     requires synod.storage;
     requires com.fasterxml.jackson.annotation;

@@ -1,6 +1,7 @@
 /** What the durable stores share. None of it is API. The module is open, as the other modules of Synod are. */
 @SuppressWarnings("module") // the modules that the exports name are compiled later
 open module synod.storage {
+    requires synod.cluster;
     requires synod.common;
     // RocksDB's jar has no name of its own, so Java derives this name from the name of the file.
     requires rocksdbjni;

@@ -10,6 +10,7 @@ import io.synod.learner.output.Decided;
 import io.synod.learner.output.LearnerStarted;
 import io.synod.learner.output.LearnerStopped;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Digest;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EnvelopePage;
@@ -18,7 +19,7 @@ import io.synod.protocol.entry.EnvelopePage.Place;
 import io.synod.protocol.entry.Envelopes;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Labels;
-import io.synod.submission.EncodedAppend;
+import io.synod.protocol.stream.ValueDigests;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,9 +45,10 @@ class ClientCatchUpTests {
     }
 
     private Sent append(List<AtomicAppend.Value> values, List<AtomicAppend.Move> moves) {
-        EncodedAppend append =
-                EncodedAppend.of(AtomicAppend.of(false, values, moves, List.of()), null, ScriptedCluster.LOG);
-        cluster.client.submit(0, append.key(), append.bytes(), cluster.nowNanos());
+        ValueKey standIn = new ValueKey(AtomicAppend.STAND_IN_KEY, Digest.of(AtomicAppend.STAND_IN_KEY),
+                new ValueDigests(Digest.NONE, Digest.NONE));
+        cluster.client.submit(0, standIn, AtomicAppend.of(false, values, moves, List.of()).toBytes(),
+                cluster.nowNanos());
         cluster.round();
         return cluster.takeOne();
     }

@@ -9,12 +9,7 @@ import io.synod.client.output.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
-import io.synod.submission.Producer;
-import io.synod.submission.SubmissionEffect;
-import io.synod.submission.SubmissionMachine;
-import io.synod.submission.outcome.ValueOutcome;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** The values of a replicated object wait in a client that changes to another log (rule O4). */
@@ -52,19 +47,12 @@ class ObjectValueTests {
     }
 
     @Test
-    void o4ACommandForTheFormerLogThatComesAfterTheChangeIsRefused() {
+    void o4AfterTheChangeOnlyTheNewLogCanBeExpected() {
         cluster.beginOtherLog();
         cluster.pass(3_000);
-        SubmissionMachine machine = new SubmissionMachine(Producer.of(cluster.client, 0), 1, cluster.client::logId,
-                List::of, new SplittableRandom(1));
 
-        machine.submit("former", List.of(COMMAND), null, List.of(LOG), cluster.nowNanos());
-        machine.submit("present", List.of(COMMAND), null, List.of(cluster.client.logId()), cluster.nowNanos());
-        machine.flush(cluster.nowNanos());
-
-        assertThat(machine.nextEffect()).isEqualTo(
-                new SubmissionEffect.ValuesEnded("former", 0, 1, new ValueOutcome.Refused(RefusalReason.NOT_SENT)));
-        assertThat(cluster.client.view(cluster.nowNanos()).counts().submitted()).isEqualTo(1);
+        assertThat(cluster.client.expectLog(LOG)).isFalse();
+        assertThat(cluster.client.expectLog(cluster.client.logId())).isTrue();
     }
 
     @Test

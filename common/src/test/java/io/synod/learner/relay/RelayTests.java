@@ -2,7 +2,6 @@ package io.synod.learner.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.connection.SessionMessages;
 import io.synod.learner.Batches;
 import io.synod.learner.LearnerHarness;
 import io.synod.learner.relay.SessionReport.Cause;
@@ -26,8 +25,6 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.KeyOriginal;
 import io.synod.protocol.stream.Labels;
 import io.synod.role.MonotonicTime;
-import java.net.ProtocolException;
-import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +51,8 @@ class RelayTests {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aProofIsSearchedOnlyForAnApplicationThatCanReadIt(boolean hasFlags) throws ProtocolException {
-        ByteBuffer message = SessionMessages.write(new SessionClaim(RelayHarness.SECRET, LOG, session, 0, 1, true));
-        long claim = host.claim(SessionMessages.readClaim(message.limit(message.limit() - (hasFlags ? 0 : 1))));
+    void aProofIsSearchedOnlyForAnApplicationThatCanReadIt(boolean takesProofs) {
+        long claim = host.claim(new SessionClaim(RelayHarness.SECRET, LOG, session, 0, 1, takesProofs));
         Bytes append = AtomicAppend.of(false,
                 List.of(new AtomicAppend.Value(new Labels(List.of("s"), Map.of()), Bytes.EMPTY)), List.of(),
                 List.of(new AtomicAppend.Condition("s", new LogPosition(2, 0)))).toBytes();
@@ -70,7 +66,7 @@ class RelayTests {
         RelayOutput.Reported last = host.learner.outputs(RelayOutput.Reported.class).getLast();
         assertThat(last.report().events()).containsExactly(new Placed(1, 1, 2, 0),
                 new SessionReport.Refused(2, Cause.CONFLICT));
-        assertThat(last.conflicts()).isEqualTo(hasFlags ? Map.of(2L, append) : Map.of());
+        assertThat(last.conflicts()).isEqualTo(takesProofs ? Map.of(2L, append) : Map.of());
     }
 
     @Test
@@ -255,7 +251,7 @@ class RelayTests {
     }
 
     @Test
-    void randomClaimsAndEntriesThrowNothingLeaveNothingAndSpareOtherSessions() throws ProtocolException {
+    void randomClaimsAndEntriesThrowNothingLeaveNothingAndSpareOtherSessions() {
         Set<Class<?>> seen = new HashSet<>();
         for (int seed = 0; seed < 300; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
@@ -277,7 +273,6 @@ class RelayTests {
                     .containsExactly(new Placed(1, 1, fuzzed.learner.delivered(), 0));
             assertThat(fuzzed.relay.nextDeadlineNanos()).as("seed %d", seed).isEqualTo(MonotonicTime.NO_DEADLINE);
             for (RelayOutput.Reported told : fuzzed.learner.outputs(RelayOutput.Reported.class)) {
-                assertThat(SessionMessages.readReport(SessionMessages.write(told.report()))).isEqualTo(told.report());
                 told.report().events().forEach(event -> seen.add(event.getClass()));
             }
         }
@@ -306,16 +301,20 @@ class RelayTests {
     }
 
     private static void claimAtRandom(RelayHarness at, SessionId named, SplittableRandom random) {
-        ByteBuffer claim = SessionMessages.write(
-                new SessionClaim(OTHER_SECRET, LOG, random.nextInt(8) == 0 ? null : named, number(random),
-                        number(random), false));
-        byte[] bytes = new byte[claim.capacity()];
-        claim.clear().get(bytes);
-        try {
-            var _ = at.claim(SessionMessages.readClaim(ByteBuffer.wrap(garbled(bytes, random))));
-        } catch (ProtocolException _) {
-            // The host ends such a channel, and the relay gets nothing.
-        }
+        SessionId session = switch (random.nextInt(16)) {
+            case 0, 1 -> null;
+            case 2 -> new SessionId(named.instance() + random.nextInt(3), random.nextInt());
+            default -> named;
+        };
+        var _ = at.claim(new SessionClaim(random.nextInt(16) == 0 ? new Digest(random.nextLong(), 4) : OTHER_SECRET,
+                random.nextInt(16) == 0 ? new LogId(random.nextLong()) : LOG, session, counter(random),
+                counter(random), random.nextBoolean()));
+    }
+
+    /** Returns a number that the reader of claims lets through. */
+    private static long counter(SplittableRandom random) {
+        return random.nextInt(16) == 0 ? random.nextLong(ProtocolLimits.INSTANCE_MAX)
+                : Math.clamp(number(random), 0, ProtocolLimits.INSTANCE_MAX);
     }
 
     private static Bytes entries(SessionId named, SplittableRandom random) {

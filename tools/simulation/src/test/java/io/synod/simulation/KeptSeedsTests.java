@@ -42,7 +42,7 @@ class KeptSeedsTests {
 
     private static final String FILE = "src/test/resources/seeds-that-once-failed.txt";
     /** The POM puts the tests of these modules on the class path. */
-    private static final List<String> MODULES = List.of("../../common", "../../server/node", ".");
+    private static final List<String> MODULES = List.of("../../common", "../../cluster", "../../server/node", ".");
 
     /** A paragraph of the file. */
     record Defect(List<String> lines) {

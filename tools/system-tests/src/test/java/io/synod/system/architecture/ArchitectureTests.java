@@ -21,14 +21,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/**
- * {@code protocol <- role <- link <- runtime <- udp <- cluster}: arrows go only this way, and roles see only the first
- * two.
- */
+/** {@code protocol <- role <- link <- runtime <- udp}: arrows go only this way, and roles see only the first two. */
 @Tag("slow")
 class ArchitectureTests {
 
-    private static final JavaClasses COMMON = new ClassFileImporter().withImportOption(RelocationTests.OWN_CLASSES)
+    private static final JavaClasses COMMON = new ClassFileImporter()
             .importPath(Path.of(System.getProperty("synod.root"), "common/target/classes"));
 
     @Test
@@ -39,7 +36,7 @@ class ArchitectureTests {
     @ParameterizedTest
     @CsvSource({"io.synod.protocol.., io.synod.role..", "io.synod.role.., io.synod.link..",
             "io.synod.link.., io.synod.runtime..", "io.synod.role.., io.synod.runtime..",
-            "io.synod.runtime.., io.synod.udp..", "io.synod.udp.., io.synod.cluster.."})
+            "io.synod.runtime.., io.synod.udp.."})
     void arrowsGoOneWay(String below, String above) {
         noClasses().that().resideInAPackage(below).should().dependOnClassesThat().resideInAPackage(above)
                 .check(COMMON);
@@ -57,13 +54,22 @@ class ArchitectureTests {
     }
 
     @Test
-    void commonNeedsOnlyTheJdkAndItsRelocatedLibraries() {
+    void commonHasTheProtocolAndNothingElse() {
+        assertThat(COMMON.stream().map(type -> type.getPackageName().split("\\.", -1)[2]).distinct())
+                .containsExactlyInAnyOrder("protocol", "role", "acceptor", "proposer", "learner", "client", "link",
+                        "runtime", "udp");
+        noClasses().should().dependOnClassesThat().resideInAPackage("java.net.http..").check(COMMON);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"common", "cluster"})
+    void aModuleOfApplicationsNeedsOnlyTheJdkAndItsRelocatedLibraries(String module) {
         noClasses().should().dependOnClassesThat()
                 .resideOutsideOfPackages("java..", "io.synod..", "javax..", "jdk.jfr", "org.jspecify..", "")
-                .because(
-                        "applications, the simulation and the command line use it without Spring, Micrometer"
-                                + " or a logger")
-                .check(COMMON);
+                .because("applications, the simulation and the command line use it without Spring, Micrometer"
+                        + " or a logger")
+                .check(new ClassFileImporter().withImportOption(RelocationTests.OWN_CLASSES)
+                        .importPath(Path.of(System.getProperty("synod.root"), module, "target/classes")));
     }
 
     @Test

@@ -22,7 +22,9 @@ class RecordsTests {
     @Test
     void aWrittenEqualsReadsEveryComponent() {
         List<JavaMethod> written = new ClassFileImporter()
-                .importPath(Path.of(System.getProperty("synod.root"), "common/target/classes")).stream()
+                .importPaths(Path.of(System.getProperty("synod.root"), "common/target/classes"),
+                        Path.of(System.getProperty("synod.root"), "cluster/target/classes"))
+                .stream()
                 .filter(JavaClass::isRecord).map(type -> type.getMethod("equals", Object.class))
                 // The compiler marks the methods that it generates as final.
                 .filter(method -> !method.getModifiers().contains(JavaModifier.FINAL)).toList();

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An application must never meet the libraries that {@code synod-common} and {@code synod-client} carry. */
+/** An application must never meet the libraries that {@code synod-cluster} and {@code synod-client} carry. */
 @Tag("slow")
 class RelocationTests {
 
@@ -21,7 +21,7 @@ class RelocationTests {
     private static final String SHADED = "io.synod.shaded.";
 
     private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(
-            Path.of(System.getProperty("synod.root"), "common/target/classes"),
+            Path.of(System.getProperty("synod.root"), "cluster/target/classes"),
             Path.of(System.getProperty("synod.root"), "library/client/target/classes"));
 
     @Test

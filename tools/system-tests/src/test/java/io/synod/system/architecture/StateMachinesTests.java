@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class StateMachinesTests {
 
     private static final JavaClasses PRODUCT = new ClassFileImporter()
-            .importPaths(Stream.of("common", "server/storage", "server/node", "library/client")
+            .importPaths(Stream.of("common", "cluster", "server/storage", "server/node", "library/client")
                     .map(module -> Path.of(System.getProperty("synod.root"), module, "target/classes")).toList());
 
     /**

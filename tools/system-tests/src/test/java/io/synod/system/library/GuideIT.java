@@ -88,7 +88,7 @@ class GuideIT {
     void itsPomAndCommandWorkOnWhicheverJavaMavenRuns(@TempDir Path directory) throws Exception {
         StringBuilder dependencies = new StringBuilder();
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(Program.libraries(),
-                "{synod-client,synod-common,jspecify}-*.jar")) {
+                "{synod-client,synod-cluster,synod-common,jspecify}-*.jar")) {
             jars.forEach(jar -> dependencies.append("""
                     <dependency><groupId>built</groupId><artifactId>%s</artifactId><version>1</version>
                     <scope>system</scope><systemPath>%s</systemPath></dependency>

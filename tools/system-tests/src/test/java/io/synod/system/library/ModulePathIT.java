@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ModulePathIT {
 
     /** Matches the jars that Maven gives such applications, among those of this test's class path. */
-    private static final Pattern LIBRARIES = Pattern.compile(".*/(synod-(common|storage|node|client|embedded|testing"
-            + "|spring-boot-starter)|spring-(aop|beans|boot|boot-autoconfigure|context|core|expression)"
+    private static final Pattern LIBRARIES = Pattern.compile(".*/(synod-(common|cluster|storage|node|client|embedded"
+            + "|testing|spring-boot-starter)|spring-(aop|beans|boot|boot-autoconfigure|context|core|expression)"
             + "|commons-logging|micrometer-(commons|observation)|rocksdbjni|jackson-annotations|testcontainers"
             + "|docker-java-api)-[0-9][^/]*|.*/jackson-(core|databind)-3[^/]*");
 

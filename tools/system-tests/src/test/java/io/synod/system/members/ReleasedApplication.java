@@ -91,7 +91,7 @@ final class ReleasedApplication implements AutoCloseable {
         List<String> command = new ArrayList<>(Synod.quickJava());
         try (Stream<Path> jars = Files.list(release.libraries())) {
             command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-cp",
-                    jars.filter(jar -> jar.getFileName().toString().matches("synod-(client|common)-\\d.*"))
+                    jars.filter(jar -> jar.getFileName().toString().matches("synod-(client|cluster|common)-\\d.*"))
                             .map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
                     Files.writeString(directory.resolve("Application.java"), source).toString(),
                     data.resolve("cluster.properties").toString()));

@@ -1,6 +1,5 @@
 package io.synod.internal.read.learner;
 
-import io.synod.connection.WebSocketFrame;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package io.synod.internal.read.learner;
 
 import io.synod.cluster.http.ProblemDetails;
 import io.synod.cluster.http.ServiceCalls;
-import io.synod.connection.WebSocketFrame;
 import io.synod.udp.address.PeerAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;

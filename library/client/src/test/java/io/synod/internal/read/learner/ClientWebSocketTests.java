@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.cluster.http.ServiceCalls;
-import io.synod.connection.WebSocketFrame;
 import io.synod.udp.address.PeerAddress;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package io.synod.embedded.internal.http;
 
 import io.synod.connection.Multiplexer;
-import io.synod.connection.WebSocketFrame;
+import io.synod.internal.read.learner.WebSocketFrame;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.connection.ApplicationConnection;
 import io.synod.node.connection.Connections;

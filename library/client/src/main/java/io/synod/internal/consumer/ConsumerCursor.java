@@ -1,4 +1,4 @@
-package io.synod.consumer;
+package io.synod.internal.consumer;
 
 import org.jspecify.annotations.Nullable;
 

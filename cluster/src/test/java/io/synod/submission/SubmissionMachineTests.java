@@ -119,6 +119,7 @@ class SubmissionMachineTests {
             ClientSettings.of(new ClusterLayout(1, 1, 1, false), Quorums.majority(1)), new SplittableRandom(1));
     private LogId presentLog = LOG;
     private LogId logOfPositions = LOG;
+    private final LogId formerLog = new LogId(6);
     private long seenUpTo = READ.instance();
     private long nowNanos;
     private SubmissionMachine machine = machine(new SubmissionRules());
@@ -144,7 +145,7 @@ class SubmissionMachineTests {
 
         @Override
         public boolean expectLog(LogId log) {
-            return producer.expectLog(log);
+            return !log.equals(formerLog) && producer.expectLog(log);
         }
 
         /** {@link KeyGateTests} has the lookups of keys. */
@@ -633,5 +634,16 @@ class SubmissionMachineTests {
     void t11AnAppendThatWasNotSentIsNotTriedAgainInWhatMayBeAnotherLog() {
         ValueOutcome unsent = new ValueOutcome.Refused(RefusalReason.NOT_SENT);
         assertThat(submit(null, unsent)).isEqualTo(new AppendOutcome.Submitted(unsent));
+    }
+
+    @Test
+    void o4ACommandForTheFormerLogThatComesAfterTheChangeIsRefused() {
+        machine.submit("former", List.of(KEY), null, List.of(formerLog), nowNanos);
+        machine.submit("present", List.of(KEY), null, List.of(LOG), nowNanos);
+        machine.flush(nowNanos);
+
+        assertThat(effects())
+                .containsExactly(new ValuesEnded("former", 0, 1, new ValueOutcome.Refused(RefusalReason.NOT_SENT)));
+        assertThat(taken()).isEqualTo(1);
     }
 }

@@ -1,4 +1,4 @@
-package io.synod.consumer;
+package io.synod.internal.consumer;
 
 import io.synod.protocol.stream.StreamLimits;
 import java.util.concurrent.TimeUnit;

@@ -1,4 +1,4 @@
-package io.synod.connection;
+package io.synod.internal.read.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.synod.consumer;
+package io.synod.internal.consumer;
 
 import io.synod.protocol.LogPosition;
 import io.synod.role.Deterministic;

@@ -1,4 +1,4 @@
-package io.synod.connection;
+package io.synod.internal.read.learner;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
