@@ -33,6 +33,6 @@ export function isImmutable(value: unknown): boolean {
 export function requireImmutable<S>(state: S): S {
   if (isImmutable(state)) return state;
   throw new InvalidRequestError('aggregate needs immutable states, such as numbers, strings or deeply frozen plain'
-    + ' data, but a state can be changed. Use aggregateFrom(() => state, fold), or give aggregate the option'
-    + " 'copy', such as { copy: (state) => structuredClone(state) }");
+    + ' data, but the initial state or a result of the fold can be changed. Use aggregateFrom(() => state, fold), or'
+    + " give aggregate the option 'copy', such as { copy: (state) => structuredClone(state) }");
 }

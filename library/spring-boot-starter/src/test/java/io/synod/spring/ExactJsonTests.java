@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.synod.Codec;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -137,6 +138,21 @@ class ExactJsonTests {
         assertThatIllegalArgumentException().isThrownBy(() -> readBack(MAPPER, Numbered.class, new Numbered()))
                 .withMessageContainingAll("'id'", "setter");
         assertThat(readBack(MAPPER, Salted.class, new Salted("a", Optional.of("b"))).text()).isEqualTo("a");
+    }
+
+    record Tagged(Set<String> tags) {
+        @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+        public String getLabel() {
+            return String.join(",", tags);
+        }
+    }
+
+    @Test
+    void aReadOnlyGetterIsStoredAlthoughItWouldBeDerivedOtherwise() {
+        Tagged tagged = new Tagged(new LinkedHashSet<>(List.of("z", "a", "m")));
+
+        assertThat(readBack(MAPPER, Tagged.class, tagged)).isEqualTo(tagged);
+        assertThat(JacksonCodec.of(MAPPER, Tagged.class).encode(tagged)).asString(UTF_8).contains("z,a,m");
     }
 
     @Test

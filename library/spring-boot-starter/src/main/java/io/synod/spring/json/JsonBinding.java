@@ -19,11 +19,15 @@ final class JsonBinding<T> {
     JsonBinding(ObjectMapper mapper, JavaType type) {
         this.type = type;
         this.reader = mapper.readerFor(type);
+        this.writer = writerOf(mapper, type);
+        this.trees = ExactMappers.trees(mapper);
+        this.readBack = new ReadBack(writerOf(ExactMappers.withoutDerived(mapper), type), trees);
+    }
+
+    private static ObjectWriter writerOf(ObjectMapper mapper, JavaType type) {
         // Containers and generic types need a writer for the declared type. Other values are written by their runtime
         // class, because a writer for a base class would leave out the properties of its subclasses.
-        this.writer = type.isContainerType() || type.hasGenericTypes() ? mapper.writerFor(type) : mapper.writer();
-        this.trees = ExactMappers.trees(mapper);
-        this.readBack = new ReadBack(writer, trees);
+        return type.isContainerType() || type.hasGenericTypes() ? mapper.writerFor(type) : mapper.writer();
     }
 
     byte[] write(T value) {

@@ -81,7 +81,7 @@ final class ReadBack {
                 ? place + " would lose its time zone's region. Use an OffsetDateTime, or enable Jackson's"
                         + " WRITE_DATES_WITH_ZONE_ID"
                 : place + " would come back changed. A field needs a setter or a parameter in the constructor, and a"
-                        + " getter that is not to be stored needs @JsonIgnore";
+                        + " derived getter needs @JsonIgnore, or @JsonProperty(access = READ_ONLY) to be stored";
     }
 
     private static @Nullable String lossInFields(String place, JsonNode given, JsonNode again, JsonNode read) {
