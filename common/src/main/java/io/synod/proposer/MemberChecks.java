@@ -114,6 +114,18 @@ final class MemberChecks {
                         + " of objects, which its log output names", true);
     }
 
+    /** Probes the learners, and returns whether one that has the log on a disk has recently answered. */
+    boolean hearsLearnerWithDisk(Membership present, long nowNanos) {
+        for (NodeId learner : present.layout().learnerNodes()) {
+            // An operator may be moving the learner. A probe of its former address would void that change's probe.
+            Report report = probes.reportOf(learner, probes.addressOf(learner, present), nowNanos);
+            if (report != null && isOfLog(report) && !report.storageId().isInMemory()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean isOfLog(Report report) {
         return report.logId().equals(election.logId());
     }

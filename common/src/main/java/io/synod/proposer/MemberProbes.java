@@ -2,6 +2,7 @@ package io.synod.proposer;
 
 import io.synod.proposer.setup.ProposerSettings;
 import io.synod.protocol.NodeId;
+import io.synod.protocol.membership.Membership;
 import io.synod.protocol.message.Challenge;
 import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.Report;
@@ -63,6 +64,12 @@ final class MemberProbes {
     Report reportOf(NodeId learner, String address, long nowNanos) {
         Probe probe = probe(learner, address);
         return MonotonicTime.within(probe.reportedNanos, nowNanos, freshNanos) ? probe.report : null;
+    }
+
+    /** Returns the address at which a node was last probed, or else its address in a membership. */
+    String addressOf(NodeId node, Membership members) {
+        Probe probe = probes.get(node);
+        return probe == null ? members.addressOf(node) : probe.address;
     }
 
     private Probe probe(NodeId node, String address) {

@@ -3,6 +3,7 @@ package io.synod.proposer;
 import io.synod.proposer.leader.Leadership;
 import io.synod.proposer.setup.ProposerRules;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
@@ -136,6 +137,18 @@ record MembershipChanges(int self, ProposerRules rules, Election election, Known
             }
         }
         return places.isEmpty() ? null : MembershipChange.of(places, List.of());
+    }
+
+    /**
+     * Returns the change that raises the log to {@link Levels#FLOOR} (rule M27). Returns null if the log has that
+     * level, or if no learner with a disk is heard. After a change the acceptors trim the whole log, so without such a
+     * learner they would drop its only durable copy.
+     */
+    @Nullable
+    MembershipChange raise(Membership present, long nowNanos) {
+        return present.number() > 0 && present.level() < Levels.FLOOR && checks.hearsLearnerWithDisk(present, nowNanos)
+                ? new MembershipChange(List.of(), List.of(), null, null, Levels.FLOOR)
+                : null;
     }
 
     /**

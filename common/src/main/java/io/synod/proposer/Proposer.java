@@ -391,8 +391,12 @@ public class Proposer implements Role {
         }
         if (state == State.LEADER) {
             pipeline.setMembers(election.memberBits(), nowNanos);
-            if (beacon.status() == AcceptorBeacon.Status.REJOINING) {
-                letRejoin(nowNanos);
+            Memberships all = memberships;
+            if (all != null && beacon.status() == AcceptorBeacon.Status.REJOINING) {
+                tryChange(changes.rejoins(all.newest(), nowNanos), nowNanos);
+            }
+            if (all != null && settings.changes().raisesLevel()) {
+                tryChange(changes.raise(all.newest(), nowNanos), nowNanos);
             }
         }
     }
@@ -403,12 +407,11 @@ public class Proposer implements Role {
         }
     }
 
-    /** Proposes a change of members that replaces the lost store of each rejoining acceptor with its new store. */
-    private void letRejoin(long nowNanos) {
-        MembershipChange change = memberships == null ? null : changes.rejoins(memberships.newest(), nowNanos);
+    /** Proposes a change of members that no operator has asked for, if there is one and it is allowed now. */
+    private void tryChange(@Nullable MembershipChange change, long nowNanos) {
         try {
             if (change != null) {
-                change(change, settings.changes().rejoinDistance(), nowNanos);
+                change(change, settings.changes().distance(), nowNanos);
             }
         } catch (MembershipChange.RefusedException ignored) {
             // The next beacon causes another attempt. Meanwhile members() shows what the change waits for.

@@ -62,6 +62,12 @@ public record Levels(int lowest, int highest) {
      */
     public static final int OF_CLIENTS = BOUND;
 
+    /**
+     * A leader raises a log below this level to it (rule M27). Every release that may run beside this build speaks it.
+     * It does not follow the highest level, so that an operator can go back to such a release.
+     */
+    public static final int FLOOR = ERASURE_MARK;
+
     /** The levels that this build speaks. */
     public static final Levels OWN = new Levels(OLDEST, ERASURE_MARK);
 

@@ -63,11 +63,22 @@ public final class UpgradeCommand extends Subcommand {
         }
         if (highest > present) {
             List<String> cutOff = olderClients(services, highest);
-            members.change(Map.of("level", highest));
+            raise(members, highest);
             progress.clear();
             cutOff.forEach(client -> out().println("the client at " + client + " is cut off"));
         }
         out().println("all speak protocol level " + highest + (highest > present ? " now" : " already"));
+    }
+
+    private static void raise(MembersCalls members, int level) {
+        try {
+            members.change(Map.of("level", level));
+        } catch (CommandFailure e) {
+            // The leader refuses a change that it has made by itself meanwhile (rule M27).
+            if (e.status() != ExitStatus.REFUSED || members.look().level() < level) {
+                throw e;
+            }
+        }
     }
 
     private static boolean canRunAt(int level, ServiceState service) {

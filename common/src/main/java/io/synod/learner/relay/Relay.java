@@ -232,11 +232,11 @@ public final class Relay {
         }
         SessionId id = claimed.claim.session();
         boolean relays = known.newest().level() >= Levels.RELAYING;
-        if (id == null && relays) {
-            claimed.open();
-        } else if (id == null) {
-            claimed.end(new SessionReport.Denied("the cluster is at protocol level " + known.newest().level()
-                    + ", and takes values by URL from level " + Levels.RELAYING + " on; run 'synod upgrade'"));
+        if (id == null) {
+            // Below that level the claim waits, until the leader has raised the level (rule M27).
+            if (relays) {
+                claimed.open();
+            }
         } else if (!claimed.claim.log().equals(log)) {
             claimed.endInOtherLog();
         } else if (relays && present.position() >= claimed.claim.through()) {

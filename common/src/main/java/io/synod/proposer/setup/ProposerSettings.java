@@ -2,6 +2,7 @@ package io.synod.proposer.setup;
 
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.Ids;
+import io.synod.protocol.Levels;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.SessionLimits;
@@ -179,17 +180,18 @@ public record ProposerSettings(
     /**
      * How members are changed.
      *
-     * @param rejoinDistance the number of instances between the decision to let an acceptor rejoin and the point where
-     *     the rejoin takes effect; {@link Memberships#ALPHA}, or less in tests
+     * @param distance the number of instances after which a change takes effect that the leader makes by itself: a
+     *     rejoin, or a raise of the level; {@link Memberships#ALPHA}, or less in tests
      * @param learnersMin when a change removes or moves a learner, this many learners of the new membership must hold
      *     all instances that acceptors have trimmed; 1 or more
+     * @param raisesLevel whether a leader raises a log to {@link Levels#FLOOR} (rule M27)
      */
-    public record Changes(int rejoinDistance, int learnersMin) {
+    public record Changes(int distance, int learnersMin, boolean raisesLevel) {
 
-        public static final Changes DEFAULT = new Changes(Memberships.ALPHA, 1);
+        public static final Changes DEFAULT = new Changes(Memberships.ALPHA, 1, true);
 
         public Changes {
-            SettingRange.requireAtLeast("rejoinDistance", rejoinDistance, 1);
+            SettingRange.requireAtLeast("distance", distance, 1);
             SettingRange.requireAtLeast("learnersMin", learnersMin, 1);
         }
     }

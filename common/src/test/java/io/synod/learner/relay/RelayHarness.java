@@ -26,6 +26,10 @@ final class RelayHarness {
     private long claims;
 
     RelayHarness(int level) {
+        useLevel(level);
+    }
+
+    void useLevel(int level) {
         Membership members = Membership.configured(level, learner.settings.layout(), learner.settings.quorums(), 1);
         learner.service(effects -> learner.learner().onMemberships(Memberships.configured(LearnerHarness.LOG, members),
                 learner.now, effects));

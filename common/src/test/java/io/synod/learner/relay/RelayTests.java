@@ -70,14 +70,19 @@ class RelayTests {
     }
 
     @Test
-    void nothingIsRelayedBelowLevelFive() {
+    void belowLevelFiveAClaimWaitsForTheRaise() {
         RelayHarness old = new RelayHarness(Levels.RELAYING - 1);
 
         long claim = old.claim(new SessionClaim(OTHER_SECRET, LogId.UNKNOWN, null, 0, 0, false));
 
-        assertThat(old.takeEvents(claim)).singleElement().isInstanceOf(Denied.class).asString()
-                .contains("level 4", "synod upgrade");
+        assertThat(old.takeEvents(claim)).isEmpty();
         assertThat(old.takeSubmits()).isEmpty();
+
+        old.useLevel(Levels.FLOOR);
+        old.learner.round();
+        old.decideSubmits();
+
+        assertThat(old.takeEvents(claim)).first().isInstanceOf(SessionReport.Opened.class);
     }
 
     @Test

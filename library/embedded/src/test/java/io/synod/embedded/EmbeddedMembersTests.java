@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.Codec;
+import io.synod.ConsumerClaim;
 import io.synod.Log;
 import io.synod.Replicated;
 import io.synod.Synod;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
@@ -95,18 +97,26 @@ class EmbeddedMembersTests {
         return false;
     }
 
-    @Test
+    /** The log at level 4 is raised first, although its node has no port by which an operator could ask for that. */
+    @ParameterizedTest
+    @CsvSource({"7, 2", "4, 3"})
     @Tag("slow")
-    void aSingleNodeGrowsToThreeWithItsData() throws Exception {
+    void aSingleNodeGrowsToThreeWithItsData(String level, int membership) throws Exception {
         try (Members members = new Members(directory, 3)) {
-            try (Synod single = EmbeddedSynod.open(members.directory(0))) {
+            try (Synod single = EmbeddedSynod.single().directory(members.directory(0))
+                    .property("paxos.cluster.forming-level", level).start()) {
                 Counter.at(single).call().add(500);
+                await().atMost(SOON).ignoreExceptions().until(() -> {
+                    try (ConsumerClaim<String> claim = single.log(Codec.TEXT).consumer("owned").claim()) {
+                        return claim != null && claim.epoch() > 0;
+                    }
+                });
             }
             Path keys = keys();
             members.startAll(node -> node.keyFile(keys));
             assertThat(Counter.at(members.synod(2)).call().add(500)).isEqualTo(1_000);
             await().atMost(SOON).untilAsserted(() -> assertThat(members.call(0, "/actuator/members", null).body())
-                    .contains("\"number\":2", "\"waitsFor\":null"));
+                    .contains("\"number\":" + membership, "\"waitsFor\":null"));
             members.synod(0).close();
             assertThat(Counter.at(members.synod(1)).call().add(500)).isEqualTo(1_500);
 

@@ -43,7 +43,10 @@ class ErasureMarkTests {
 
     private Log<String> start(int level) {
         members = new Members(directory, 1);
+        // A log without a disk keeps its level. It then offers no mark, like a log that has too many consumers.
+        String storage = level < 7 ? "memory" : "durable";
         members.startAll(member -> member.property("paxos.cluster.forming-level", "" + level)
+                .property("paxos.acceptor.storage", storage).property("paxos.learner.storage", storage)
                 .property("paxos.limits.value-bytes-max", "2KB").property("paxos.timing.learner-lease", "1s"));
         // A learner that does not know the level yet offers no mark, and then the command would ask for none.
         await().until(() -> level < 7 || get("/api/values?stream=first").contains("erasureMark"));

@@ -486,20 +486,4 @@ class OwnedConsumersTests {
         kept(consumer(connect(Way.EMBEDDED)).claim()).move(append("b").next());
         unowned.awaitFailure(ConflictException.class, "owned by another process");
     }
-
-    @Test
-    void belowLevel5TheSecondOfTwoConsumersGetsAConflict() {
-        Synod synod = kept(EmbeddedSynod.single().inMemory().property("paxos.cluster.forming-level", "4").start());
-        Position a = synod.log(Codec.TEXT).append(Append.of("a").to(name)).join();
-        LogConsumer<String> quick = consumer(synod);
-        assertThatThrownBy(() -> consumer(synod).process(_ -> {
-            quick.forEach(_ -> quick.close());
-            return Append.of("twice");
-        })).isInstanceOf(ConflictException.class).hasMessageContaining("is at " + a.next());
-
-        quick.reset(a);
-        assertThat(quick.position()).isEqualTo(a);
-        quick.delete();
-        assertThat(quick.position()).isNull();
-    }
 }

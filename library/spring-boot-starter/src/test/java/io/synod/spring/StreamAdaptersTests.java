@@ -149,24 +149,6 @@ class StreamAdaptersTests {
     }
 
     @Test
-    void adaptersThatAskForNothingWorkWithAClusterWithoutStreams() {
-        try (Synod old = EmbeddedSynod.single().inMemory().property("paxos.cluster.forming-level", "2").start()) {
-            Log<String> plain = old.log(Codec.TEXT);
-            LogMessageHandler<String> handler = new LogMessageHandler<>(plain, String.class);
-            handler.handleMessage(new GenericMessage<>("a", Map.of("traceparent", TRACE, "type", "Paid")));
-            LogMessageProducer<String> in = new LogMessageProducer<>(plain, new SimpleMetadataStore(), "reader");
-            start(in, received::add);
-            await().until(() -> payloads().contains("a"));
-            in.stop();
-
-            assertThat(received.getFirst().getHeaders()).doesNotContainKeys("traceparent", "type");
-            handler.setStreams("orders");
-            assertThatThrownBy(() -> handler.handleMessage(new GenericMessage<>("b")))
-                    .hasMessageContaining("synod upgrade");
-        }
-    }
-
-    @Test
     void aMessageHasThePositionTimeStreamsHeadersAndTraceOfItsValue() {
         // A new leader has no time for the log until it has heard the acceptor's clock.
         await().until(

@@ -219,15 +219,4 @@ class TracingTests {
                 .map(entry -> entry.value().substring(0, 1) + entry.headers().size()).collect(Collectors.joining()))
                 .isEqualTo("a0b0c0e1".repeat(10));
     }
-
-    @Test
-    void belowLevel4OnlyValuesWithoutAKeyAreTraced() {
-        withLog(with("paxos.cluster.forming-level", "3"), log -> {
-            Position first = log.append(EVENT.withKey("k")).join();
-            assertThat(log.append(EVENT.withKey("k")).join()).isEqualTo(first);
-            log.append(EVENT).join();
-
-            assertThat(log.stream().read().entries()).map(entry -> entry.headers().size()).containsExactly(0, 1);
-        });
-    }
 }

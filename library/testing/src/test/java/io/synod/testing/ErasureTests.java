@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.synod.Append;
 import io.synod.Codec;
@@ -23,7 +22,6 @@ import io.synod.SynodException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Tag;
@@ -125,14 +123,11 @@ class ErasureTests {
 
     @Test
     void aRefusedErasureSaysWhyAndErasesNothing() {
-        assumeFalse(Boolean.getBoolean("synod.testing.by-url"), "a log of level 3 takes no values by URL");
-        try (TestCluster cluster = TestCluster.start(1, Map.of("paxos.cluster.forming-level", "3"))) {
+        try (TestCluster cluster = TestCluster.start(1)) {
             Log<String> log = cluster.synod().log(Codec.TEXT);
             Position at = log.append(Append.of("kept").to("user-17")).join();
 
             assertThatIllegalArgumentException().isThrownBy(() -> log.erase("user-*"));
-            assertThatThrownBy(() -> log.erase("user-17")).isExactlyInstanceOf(SynodException.class)
-                    .hasMessageContaining("below protocol level 4");
             assertThatThrownBy(() -> log.erase("user-17", new Position(at.log(), 9_000_000, 0)))
                     .isExactlyInstanceOf(SynodException.class).hasMessageContaining("the log ends with");
             assertThatThrownBy(() -> log.erase("user-17", new Position("0000000000000001", at.instance(), 0)))

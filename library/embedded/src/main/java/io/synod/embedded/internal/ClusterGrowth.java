@@ -5,6 +5,7 @@ import io.synod.node.ServerNode;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.membership.Membership;
+import io.synod.protocol.membership.Memberships;
 import io.synod.runtime.thread.PeriodicTask;
 import java.time.Duration;
 import java.util.stream.Collectors;
@@ -42,11 +43,12 @@ final class ClusterGrowth {
     }
 
     private void tryOnce() {
-        Membership members = node.core().node().memberships().newest();
+        Memberships known = node.core().node().memberships();
+        Membership members = known.newest();
         if (members.number() == 0) {
             return;
         }
-        if (members.number() > 1 || members.acceptors().size() > 1
+        if (!hasFirstNodes(known) || members.acceptors().size() > 1
                 || members.acceptors().getFirst().id() != node.core().description().id()) {
             if (members.acceptors().size() == 1) {
                 log.warn("The log has only one member, although more are listed; "
@@ -67,5 +69,12 @@ final class ClusterGrowth {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Returns whether the log's nodes have never changed. The leader's raise of the level changes no node. */
+    private static boolean hasFirstNodes(Memberships known) {
+        Membership before = known.previous();
+        return known.number() == 1
+                || (known.number() == 2 && before != null && before.nodes().equals(known.newest().nodes()));
     }
 }

@@ -11,7 +11,6 @@ import io.synod.Log;
 import io.synod.Position;
 import io.synod.StreamEntry;
 import io.synod.Synod;
-import io.synod.embedded.EmbeddedSynod;
 import io.synod.embedded.internal.InProcessReplicas;
 import io.synod.spring.JacksonCodec;
 import io.synod.spring.listener.ListenerStatus.State;
@@ -202,17 +201,6 @@ class ListenerTests extends Applications {
         reach(listeners, append("c"));
 
         assertThat(got).containsExactly("clear", "a", "b", "clear", "a", "b", "c");
-    }
-
-    @Test
-    void aClusterWithoutOwnersIsToldToUpgrade() {
-        try (Synod old = EmbeddedSynod.single().inMemory().property("paxos.cluster.forming-level", "4").start()) {
-            old.log(Codec.TEXT).append(Append.of("a").to("s")).join();
-            SynodListeners listeners = startAt(old, new Texts());
-            awaitProblem(listeners, "synod upgrade");
-            listeners.stop();
-            assertThat(got).isEmpty();
-        }
     }
 
     @Test

@@ -6,7 +6,6 @@ import static io.synod.answer.ProblemType.FENCED;
 import static io.synod.answer.ProblemType.GONE;
 import static io.synod.answer.ProblemType.NOT_DELIVERED;
 import static io.synod.answer.ProblemType.NOT_FOUND;
-import static io.synod.answer.ProblemType.NOT_UPGRADED;
 import static io.synod.answer.ProblemType.NO_QUORUM;
 import static io.synod.answer.ProblemType.OTHER_LOG;
 import static io.synod.answer.ProblemType.OWNED;
@@ -78,8 +77,8 @@ final class ConsumerApi {
             .parameter(integer(BODY, "leaseMillis", "For how long no other owner is admitted")
                     .with("minimum", StreamLimits.LEASE_MILLIS_MIN).with("maximum", StreamLimits.LEASE_MILLIS_MAX)
                     .with("default", StreamLimits.LEASE_MILLIS_DEFAULT))
-            .problem(409, "The consumer is owned or being reset, or the log is below protocol level 5 or has no room",
-                    "the consumer 'billing' is owned by shop-2/91c0", OWNED, NOT_UPGRADED, TOO_MANY_CONSUMERS);
+            .problem(409, "The consumer is owned or being reset, or the log has no room",
+                    "the consumer 'billing' is owned by shop-2/91c0", OWNED, TOO_MANY_CONSUMERS);
 
     private static final Call RENEW = withFault(VALUE, change("renew", "Renew the lease of a consumer", OF_OWNER,
             call -> call.renew().withOnlyDue()))
@@ -114,19 +113,16 @@ final class ConsumerApi {
                     + " forgotten, since they will be read again.")
             .parameter(text(BODY, "from", "Where it reads on: a position, a time, earliest or latest").required())
             .parameter(text(BODY, "log", "The id of the log that the position is one of"))
-            .problem(409, "The position is of another log, the log is below protocol level 5, or it has no room",
+            .problem(409, "The position is of another log, or the log has no room",
                     "this learner delivers log 0a0b0c0d0e0f1011, but the position belongs to log 0000000000000001",
-                    OTHER_LOG, NOT_UPGRADED, TOO_MANY_CONSUMERS)
+                    OTHER_LOG, TOO_MANY_CONSUMERS)
             .problem(410, "The position is not retained any more",
                     "4:0 is no longer retained; the log begins at 5:0", GONE)
             .withMembers("{'firstInstance':5}");
 
     private static final Call DELETE = ofExisting(change("delete", "Delete a consumer", "",
             call -> call.run(OperatorCalls.reset(LogPosition.NOWHERE))))
-            .describedAs("Ends the owner's epoch. Whoever claims the name next begins at the earliest value.")
-            .problem(409, "The log is below protocol level 5; POST /api/appends deletes a consumer there",
-                    "the log is at protocol level 4, and consumers have owners from level 5 on; run 'synod upgrade'",
-                    NOT_UPGRADED);
+            .describedAs("Ends the owner's epoch. Whoever claims the name next begins at the earliest value.");
 
     private static final Call SKIP = ofExisting(change("skip", "Skip one value", "'position':'1:0'",
             call -> call.run(OperatorCalls.skip(call.value()))))

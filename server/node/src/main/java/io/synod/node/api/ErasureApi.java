@@ -3,7 +3,6 @@ package io.synod.node.api;
 import static io.synod.answer.ProblemType.BAD_REQUEST;
 import static io.synod.answer.ProblemType.NOT_DELIVERED;
 import static io.synod.answer.ProblemType.NOT_FOUND;
-import static io.synod.answer.ProblemType.NOT_UPGRADED;
 import static io.synod.answer.ProblemType.NO_QUORUM;
 import static io.synod.answer.ProblemType.NO_STORE;
 import static io.synod.answer.ProblemType.OTHER_LOG;
@@ -78,10 +77,9 @@ public final class ErasureApi {
             .problem(404, "Spring Boot's settings of management endpoints forbid a trim at this service; ask another",
                     FORBIDDEN_DETAIL, NOT_FOUND)
             .problem(409,
-                    "The position is of another log, or the log is below protocol level 4 (not-upgraded), or only the"
-                            + " acceptors have the log on disk (no-store)",
+                    "The position is of another log, or only the acceptors have the log on disk (no-store)",
                     "this learner delivers log 0a0b0c0d0e0f1011, but the position belongs to log 1112131415161718",
-                    OTHER_LOG, NOT_UPGRADED, NO_STORE)
+                    OTHER_LOG, NO_STORE)
             .problem(429, "Too many erasures wait at this learner",
                     "too many erasures wait at this learner. Nothing is erased; try again later.", OVERLOADED)
             .problem(503, "This learner cannot find the end of the log; ask again, or ask another",

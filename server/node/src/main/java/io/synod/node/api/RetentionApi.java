@@ -4,7 +4,6 @@ import static io.synod.answer.ProblemType.BAD_REQUEST;
 import static io.synod.answer.ProblemType.CONFLICT;
 import static io.synod.answer.ProblemType.NOT_DELIVERED;
 import static io.synod.answer.ProblemType.NOT_FOUND;
-import static io.synod.answer.ProblemType.NOT_UPGRADED;
 import static io.synod.answer.ProblemType.NO_QUORUM;
 import static io.synod.answer.ProblemType.NO_STORE;
 import static io.synod.answer.ProblemType.STOPPED;
@@ -81,11 +80,10 @@ public final class RetentionApi {
             .problem(404, "Spring Boot's settings of management endpoints forbid a trim at this service; ask another",
                     FORBIDDEN_DETAIL, NOT_FOUND)
             .problem(409,
-                    "A limit would be lowered without confirm (conflict), or the log is below protocol level 5"
-                            + " (not-upgraded), or this learner has no disk (no-store)",
+                    "A limit would be lowered without confirm (conflict), or this learner has no disk (no-store)",
                     "that lowers age=unlimited. This learner would drop nothing now, and the oldest values of all"
                             + " streams later. Nothing is changed; \"confirm\":true makes the change.",
-                    CONFLICT, NOT_UPGRADED, NO_STORE)
+                    CONFLICT, NO_STORE)
             .problem(503, "This learner cannot find the end of the log; ask again, or ask another",
                     "within 10000 ms only 1 of the 2 required acceptors told this learner what they accepted",
                     NO_QUORUM, NOT_DELIVERED, STOPPED, UNAVAILABLE)

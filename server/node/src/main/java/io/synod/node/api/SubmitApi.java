@@ -7,7 +7,6 @@ import static io.synod.answer.ProblemType.FOREIGN_ORIGIN;
 import static io.synod.answer.ProblemType.GONE;
 import static io.synod.answer.ProblemType.KEY_OF_ANOTHER_VALUE;
 import static io.synod.answer.ProblemType.NOT_SUBMITTED;
-import static io.synod.answer.ProblemType.NOT_UPGRADED;
 import static io.synod.answer.ProblemType.OTHER_LOG;
 import static io.synod.answer.ProblemType.OVERLOADED;
 import static io.synod.answer.ProblemType.TOO_LARGE;
@@ -70,10 +69,6 @@ public final class SubmitApi {
                     "Idempotency-Key is 'a b'; must be one header of 1 to 64 characters of printable ASCII, without"
                             + " spaces",
                     BAD_IDEMPOTENCY_KEY, BAD_REQUEST)
-            .problem(409, "The value has streams or headers, and the cluster has no streams yet",
-                    "the log is at protocol level 2, which has no streams: upgrade all servers, and run 'synod"
-                            + " upgrade'. It is certainly not submitted.",
-                    NOT_UPGRADED)
             .problem(413, "Larger than a value may be",
                     "The value has 2000000 bytes; it must have at most 1048576 bytes (paxos.limits.value-bytes-max).",
                     TOO_LARGE)
@@ -104,12 +99,11 @@ public final class SubmitApi {
                     "a value has 9 streams; must have at most 8. Nothing is submitted.", BAD_REQUEST,
                     BAD_IDEMPOTENCY_KEY)
             .problem(409,
-                    "A condition does not hold; or the positions are of another log (other-log), the log has 4,096"
-                            + " consumers (too-many-consumers), or the cluster has no streams yet (not-upgraded)."
-                            + " Nothing of the append is in the log",
+                    "A condition does not hold; or the positions are of another log (other-log), or the log has 4,096"
+                            + " consumers (too-many-consumers). Nothing of the append is in the log",
                     "The stream 'booking-17' has a value at 52:3. Nothing of the append is in the log; read again,"
                             + " and decide anew.",
-                    CONFLICT, OTHER_LOG, TOO_MANY_CONSUMERS, NOT_UPGRADED)
+                    CONFLICT, OTHER_LOG, TOO_MANY_CONSUMERS)
             .withMembers("{'logId':'0a0b0c0d0e0f1011','conflicts':[{'stream':'booking-17','unchangedSince':'52:0',"
                     + "'actual':'52:3'}]}")
             .problem(410, "A condition cannot be judged, since its position is not retained any more",

@@ -72,6 +72,17 @@ public final class ProblemException extends RuntimeException {
         return unavailable(String.valueOf(cause.getMessage()));
     }
 
+    /**
+     * Refuses a call that needs a higher protocol level than the log has, with status 503. The leader raises the level
+     * (rule M27).
+     *
+     * @param feature what the log lacks, such as {@code erasures}
+     */
+    public static ProblemException notRaised(String feature) {
+        return unavailable("the log has no " + feature + " until its leader has raised the protocol level. Nothing is"
+                + " changed; try again. If this lasts, upgrade all servers, and run 'synod upgrade'.");
+    }
+
     /** Returns a problem that leaves open whether the request takes effect. */
     public static ProblemException unknown(String detail) {
         return new ProblemException(HttpURLConnection.HTTP_GATEWAY_TIMEOUT, ProblemType.UNKNOWN, detail);

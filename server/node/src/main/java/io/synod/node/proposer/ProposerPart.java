@@ -11,6 +11,7 @@ import static io.synod.cluster.property.PaxosProperties.QUORUM_TRIM_MIN;
 import static io.synod.cluster.property.PaxosProperties.VALUES_PER_INSTANCE_MAX;
 import static io.synod.cluster.property.PaxosProperties.VALUE_BYTES_MAX;
 
+import io.synod.cluster.SpokenLevels;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PropertyValues;
 import io.synod.cluster.property.StorageKind;
@@ -23,6 +24,7 @@ import io.synod.node.status.RoleProbe;
 import io.synod.proposer.Proposer;
 import io.synod.proposer.ProposerView;
 import io.synod.proposer.setup.ProposerSettings;
+import io.synod.protocol.Levels;
 import io.synod.protocol.membership.Memberships;
 import io.synod.runtime.OutputSink;
 import io.synod.udp.address.PeerDirectory;
@@ -91,6 +93,7 @@ public record ProposerPart(MemberCalls members, LeaderCalls leader, RoleProbe<Pr
                 .withQueue(ProposerSettings.Queue.DEFAULT.with(properties.get(QUEUED_ENTRIES_MAX), queuedBytesMax))
                 // A minimum that nobody has set by its own property shrinks with the learners.
                 .withChanges(new ProposerSettings.Changes(Memberships.ALPHA,
-                        properties.find(QUORUM_TRIM_MIN) == null ? 1 : description.trimMin()));
+                        properties.find(QUORUM_TRIM_MIN) == null ? 1 : description.trimMin(),
+                        SpokenLevels.ofThisProcess().speaks(Levels.FLOOR)));
     }
 }

@@ -111,9 +111,7 @@ public record StreamErasures(LearnerPart learner) {
         }
         return switch (outcome.kind()) {
             case DELIVERED -> outcome.instance();
-            case NOT_UPGRADED -> throw ProblemException.conflict(ProblemType.NOT_UPGRADED,
-                    "the log is below protocol level 4, so it has no erasures: upgrade all servers, and run 'synod"
-                            + " upgrade'. Nothing is erased.");
+            case NOT_UPGRADED -> throw ProblemException.notRaised("erasures");
             case OVERLOADED -> throw ProblemException
                     .overloaded("too many erasures wait at this learner. Nothing is erased; try again later.");
             case UNKNOWN ->

@@ -49,12 +49,12 @@ public final class AppendProblems {
     public static ProblemException of(AppendOutcome.Impossible impossible) {
         String detail = impossible.message() + ". It is certainly not submitted.";
         return switch (impossible.obstacle()) {
-            case NOT_UPGRADED -> ProblemException.conflict(ProblemType.NOT_UPGRADED, detail);
             case BEYOND_THE_END -> ProblemException.badRequest(detail);
             case GONE -> ProblemException.gone(detail);
             case OTHER_LOG -> ProblemException.conflict(ProblemType.OTHER_LOG, detail);
             case TOO_MANY_CONSUMERS -> ProblemException.conflict(ProblemType.TOO_MANY_CONSUMERS, detail);
-            case UNAVAILABLE, DENIED -> ProblemException.unavailable(ProblemType.NOT_SUBMITTED, detail);
+            case NOT_UPGRADED, UNAVAILABLE, DENIED ->
+                    ProblemException.unavailable(ProblemType.NOT_SUBMITTED, detail);
         };
     }
 }

@@ -61,6 +61,7 @@ public final class RoleFactory {
     /** The members with which the present log begins. */
     private ClusterLayout founders;
     private int formingLevel;
+    private boolean raisesLevel;
     private final Map<NodeId, Continuation> misconfigured = new HashMap<>();
 
     public RoleFactory(Options options, Roles roles) {
@@ -79,6 +80,7 @@ public final class RoleFactory {
         copy.continuation = continuation;
         copy.founders = founders;
         copy.formingLevel = formingLevel;
+        copy.raisesLevel = raisesLevel;
         return copy;
     }
 
@@ -93,6 +95,11 @@ public final class RoleFactory {
         founders = members;
         continuation = former;
         startedAnew.clear();
+    }
+
+    /** Proposers that start from now on raise a low protocol level (rule M27). Those of release 0.7.0 do not. */
+    public void raiseLevel() {
+        raisesLevel = true;
     }
 
     /** From its next start on a node is configured to take over more than the others do. Returns what corrects that. */
@@ -244,7 +251,7 @@ public final class RoleFactory {
                 .withWindow(settings.window().withInstancesMax(cluster.inFlightMax()))
                 .withChanges(new ProposerSettings.Changes(
                         Math.max(options.members().distance(), cluster.inFlightMax()),
-                        Math.max(1, cluster.trimMin())));
+                        Math.max(1, cluster.trimMin()), raisesLevel));
     }
 
     private LearnerSettings learner(int id) {

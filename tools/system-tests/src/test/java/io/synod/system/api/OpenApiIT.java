@@ -72,13 +72,18 @@ class OpenApiIT {
     private boolean isMember;
 
     @Test
-    void aReplicaAnswersEveryCallAsItIsDescribed(@TempDir Path directory) throws IOException {
-        Map<String, String> environment = Map.of("SYNOD_JAVA_OPTS", "-Dpaxos.cluster.forming-level=2",
-                "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE", exposed() + ", mappings");
+    void aReplicaAnswersEveryCallAsItIsDescribed(@TempDir Path directory, @TempDir Path other) throws IOException {
+        try (ProcessCluster old =
+                ProcessCluster.up(new Synod(other, Map.of("SYNOD_JAVA_OPTS", "-Dpaxos.cluster.forming-level=3")),
+                        "--replicas", "1", "--memory")) {
+            address = "127.0.0.1:" + old.httpPort(REPLICA);
+            raiseLevel();
+        }
+        Map<String, String> environment = Map.of("MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE", exposed() + ", mappings");
         try (http; ProcessCluster cluster = ProcessCluster.up(new Synod(directory, environment), "--replicas", "1")) {
             address = "127.0.0.1:" + cluster.httpPort(REPLICA);
             assertThat(api.calls().keySet()).containsAll(servedBySpring(cluster));
-            upgrade();
+            call(201, "POST /api/values?stream=s", "x");
             appends();
             reads();
             subscription();
@@ -99,17 +104,16 @@ class OpenApiIT {
         isMember = true;
         int port = FreePorts.ofMember();
         address = "127.0.0.1:" + (port + NodeType.HTTP_ABOVE_UDP);
-        try (http;
-                var member = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory)
-                        .property("paxos.cluster.forming-level", "2").start()) {
-            Await.until("the member leads", SOON,
-                    () -> call(200, "GET /actuator/members", "").path("leads").asBoolean()
-                            && call(200, "GET /api/values?linearizable=false", "").path("lastInstance").asLong() > 0);
-            raiseLevel(3);
+        try (var _ = EmbeddedSynod.member(0, "127.0.0.1:" + port).inMemory()
+                .property("paxos.cluster.forming-level", "3").start()) {
+            raiseLevel();
+        }
+        port = FreePorts.ofMember();
+        address = "127.0.0.1:" + (port + NodeType.HTTP_ABOVE_UDP);
+        try (http; var member = EmbeddedSynod.member(0, "127.0.0.1:" + port).directory(directory).start()) {
             Log<byte[]> log = member.log(Codec.BYTES);
             byte[] text = "text".getBytes(StandardCharsets.UTF_8);
-            Await.until("the learner has streams", SOON,
-                    () -> log.append(Append.of(text).to("other")).handle((_, failure) -> failure == null).join());
+            log.append(Append.of(text).to("other")).join();
             log.append(Append.of(text).to("seat-7", "show")).join();
             log.append(Append.of(text).to("seat-7").header("type", "Cancelled").and(new byte[] {-1}).to("seat-7"))
                     .join();
@@ -166,16 +170,16 @@ class OpenApiIT {
         return all;
     }
 
-    private void upgrade() {
-        call(409, "POST /api/values?stream=s", "refused below level 3");
-        call(409, "POST /api/appends", "{\"values\":[{\"value\":\"refused too\"}]}");
-        raiseLevel(3);
-        Await.until("the learner has streams", SOON, () -> send("POST /api/values?stream=s", "x").statusCode() == 201);
-    }
-
-    private void raiseLevel(int level) {
+    /** Raises a log without a disk, which its leader leaves at level 3 (rule M27). */
+    private void raiseLevel() {
+        Await.until("the member leads", SOON,
+                () -> call(200, "GET /actuator/members", "").path("leads").asBoolean()
+                        && call(200, "GET /api/values?linearizable=false", "").path("lastInstance").asLong() > 0);
+        assertThat(List.of(call(503, "POST /api/erasures", "{\"stream\":\"seat-7\"}"),
+                consumer(503, "claim", ",'owner':'a'"), consumer(503, "reset", ",'from':'earliest'")))
+                .allSatisfy(problem -> assertThat(problem.path("detail").asString()).contains("try again"));
         call(400, "POST /actuator/members", "{\"remove\":\"x\"}");
-        int number = call(200, "POST /actuator/members", "{\"level\":" + level + "}").path("number").asInt();
+        int number = call(200, "POST /actuator/members", "{\"level\":7}").path("number").asInt();
         Await.until("the upgrade is complete", SOON, () -> {
             JsonNode members = call(200, "GET /actuator/members", "");
             return members.path("number").asInt() == number && members.path("waitsFor").isNull();
@@ -197,7 +201,6 @@ class OpenApiIT {
         assertThat(call(409, "POST /api/appends", append).path("conflicts")).hasSize(2);
         call(400, "POST /api/appends", "{\"iff\":[]}");
         assertThat(call(200, "GET /api/consumers", "").path("consumers")).hasSize(1);
-        call(409, "POST /api/consumers/delete", "{\"name\":\"billing\"}");
     }
 
     private void reads() {
@@ -284,11 +287,6 @@ class OpenApiIT {
 
     private void retention() {
         String lower = "{\"age\":\"6d\",\"bytes\":\"3GB\",\"instances\":\"unlimited\",\"confirm\":true}";
-        assertThat(call(409, "POST /api/retention", lower).path("detail").asString()).contains("synod upgrade");
-        consumer(409, "claim", ",'owner':'a'");
-        consumer(409, "reset", ",'from':'earliest'");
-        raiseLevel(5);
-
         assertThat(call(200, "GET /api/retention?age=6d&bytes=3GB&instances=unlimited", "").at("/lowering/from")
                 .asString()).isEqualTo("age=unlimited,bytes=unlimited");
         assertThat(call(200, "GET /api/retention", "").has("retainedBytes")).isTrue();
@@ -299,9 +297,7 @@ class OpenApiIT {
 
     private void erasures() {
         String all = "{\"stream\":\"seat-7\"}";
-        assertThat(call(409, "POST /api/erasures", all).path("detail").asString()).contains("synod upgrade");
         assertThat(call(200, "GET /api/erasures/latest?linearizable=false", "").path("complete").asBoolean()).isTrue();
-        raiseLevel(4);
 
         // If any of these bounds were ignored, the whole stream would be erased.
         for (String bound : List.of("\"before\":\"2:0\"", "\"upTo\":\"\"", "\"upTo\":\"999999:0\"")) {

@@ -49,10 +49,9 @@ class StuckConsumersIT {
     void aStuckConsumerShowsEverywhereAndCanBeUnblocked(@TempDir Path directory, @TempDir Path profile)
             throws InterruptedException {
         Requirement.CHROMIUM.orSkip(getClass(), Browser.isPossible());
-        try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "2", "--forming-level", "4");
+        try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "2");
                 Browser browser = Browser.start(profile)) {
             assertThat(run(cluster, "consumers set audit 1")).isEqualTo("'audit' reads on at 1:0\n");
-            cluster.synod().run("upgrade").requireOk();
             assertThat(run(cluster, "consumers set audit 2")).isEqualTo("'audit' reads on at 2:0; it was at 1:0\n");
             String value = cluster.post(OF_OWNERS, "/api/values?stream=booking-17", "F99").requireStatus(201).json()
                     .path("instance") + ":0";

@@ -74,17 +74,6 @@ class MixedLevelsIT {
     }
 
     @Test
-    void aClusterBeginsAtTheLevelThatUpIsGiven() {
-        Synod synod = new Synod(directory);
-        try (ProcessCluster cluster = ProcessCluster.up(synod, "--replicas", "1", "--forming-level", "3")) {
-            assertThat(cluster.paxos("replica-0").at("/cluster/level").asInt()).isEqualTo(3);
-            synod.run("stop").requireOk();
-            assertThat(synod.run("up", "--forming-level", "4").err()).contains("--forming-level is 4");
-            synod.run("up", "--forming-level", "3").requireOk();
-        }
-    }
-
-    @Test
     void aClusterIsUpgradedNodeByNodeUnderLoad() throws IOException {
         try (ProcessCluster cluster = up(build(2, 3))) {
             Synod later = build(2, 4);

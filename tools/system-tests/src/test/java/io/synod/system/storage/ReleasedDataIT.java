@@ -2,6 +2,8 @@ package io.synod.system.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.protocol.Levels;
+import io.synod.system.support.Await;
 import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Synod;
 import io.synod.system.support.Tags;
@@ -11,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -52,6 +55,25 @@ class ReleasedDataIT {
         assertThat(tar.waitFor(30, TimeUnit.SECONDS) && tar.exitValue() == 0).as("tar unpacks " + archive).isTrue();
     }
 
+    private static void awaitRaised(ProcessCluster cluster, String learner) {
+        Await.until("the learner reads at level 7", Duration.ofSeconds(60),
+                () -> cluster.role(learner, "learner").path("level").asInt() == Levels.FLOOR);
+    }
+
+    /** With no command, the log reaches level 7, and then takes a conditional append and an erasure (rule M27). */
+    private static void requireRaised(ProcessCluster cluster, String learner) {
+        awaitRaised(cluster, learner);
+        String end = cluster.get(learner, "/api/values?stream=raised&from=latest").requireStatus(200).json()
+                .required("next").asString();
+        String ifEmpty = """
+                {"values":[{"value":"first","streams":["raised"]}],"if":[{"stream":"raised","unchangedSince":"%s"}]}"""
+                .formatted(end);
+        cluster.append(learner, "raised-1", ifEmpty).requireStatus(201);
+        cluster.append(learner, "raised-2", ifEmpty).requireStatus(409);
+        assertThat(cluster.post(learner, "/api/erasures?stream=raised", "{}").requireStatus(200).json().path("found")
+                .asBoolean()).isTrue();
+    }
+
     @Test
     void aClusterOfFormat1ContinuesWithAllThatItHad() throws IOException, InterruptedException {
         unpack("released-19f5f1d.tar.xz");
@@ -71,22 +93,20 @@ class ReleasedDataIT {
                 assertThat(Files.readString(synod.data().resolve("store/" + store + "/store/identity.properties")))
                         .as("an earlier version refuses it by this").contains("format=2\n");
             }
+            requireRaised(cluster, "learner-0");
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
     }
 
     @Test
-    void valuesOfVersion030AreErasedAfterTheUpgradeAndNotBefore() throws IOException, InterruptedException {
+    void valuesOfVersion030AreKeptByTheRaiseAndCanBeErased() throws IOException, InterruptedException {
         unpack("released-c1daebd1.tar.xz");
         Synod synod = new Synod(directory);
         List<String> ofStream = List.of("cargo 16", "crate 16");
         try (ProcessCluster cluster = ProcessCluster.resume(synod, PORT_OFFSET_OF_030)) {
             List<JsonNode> stored = ErasedLogs.read(cluster, "learner-0");
             assertThat(stored).hasSize(3_225);
-            Synod.Result early = synod.run("erase", "ship-1", "--yes");
-            assertThat(early.exit()).as(early.err()).isEqualTo(3);
-            assertThat(early.err()).contains("level 4", "upgrade");
-            synod.run("upgrade").requireOk();
+            awaitRaised(cluster, "learner-1");
             ErasedLogs.requireBeginning(cluster, "learner-1", stored);
             ofStream.forEach(text -> assertThat(Traces.of(text, synod.data())).isNotEmpty());
 
@@ -96,6 +116,7 @@ class ReleasedDataIT {
             for (String learner : List.of("learner-0", "learner-1")) {
                 ErasedLogs.requireBeginning(cluster, learner, ErasedLogs.without("ship-1", stored));
             }
+            requireRaised(cluster, "learner-0");
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
     }
@@ -153,6 +174,7 @@ class ReleasedDataIT {
         assertThat(cluster.get("learner-0", "/api/consumers/state?name=invoices").text())
                 .contains("\"position\":\"2106:0\"", "\"parked\":[{\"position\":\"2105:0\"");
         assertThat(cluster.synod().run("submit", "and on").requireOk().out()).endsWith("\tand on\n");
+        requireRaised(cluster, "learner-0");
         assertThat(cluster.exceptionsLogged()).isEmpty();
     }
 
@@ -169,6 +191,7 @@ class ReleasedDataIT {
                 requireValuesAroundTheHole(cluster, "replica-" + id, id);
             }
             requireStateOfVersion070(cluster, "replica-0");
+            requireRaised(cluster, "replica-0");
         }
     }
 
@@ -252,6 +275,7 @@ class ReleasedDataIT {
             assertThat(cluster.append("replica-0", "signup-1",
                     "{\"values\":[{\"value\":\"Ada signed up\",\"streams\":[\"user-1\"]}]}").requireStatus(201).text())
                     .startsWith("{\"instance\":5,");
+            requireRaised(cluster, "replica-0");
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
     }

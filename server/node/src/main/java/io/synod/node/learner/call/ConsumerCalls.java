@@ -164,8 +164,7 @@ public record ConsumerCalls(Consumers consumers, OwnAppends appends, QuietRenewa
             throw ProblemException.unavailable("the log has not begun yet: no proposer has led");
         }
         if (level < Levels.OWNERSHIP) {
-            throw ProblemException.conflict(ProblemType.NOT_UPGRADED, "the log is at protocol level " + level
-                    + ", and consumers have owners from level " + Levels.OWNERSHIP + " on; run 'synod upgrade'");
+            throw ProblemException.notRaised("owners of consumers");
         }
         return switch (scheduler.nanoTime() - endNanos < 0 ? appends.submit(append, holdNanos, endNanos)
                 : OwnAppends.Verdict.UNKNOWN) {

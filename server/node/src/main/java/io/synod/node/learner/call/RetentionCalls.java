@@ -130,8 +130,7 @@ public final class RetentionCalls {
 
     private void requireAllowed(KeptRetention.View view, RetentionLimits limits, boolean mayLower) {
         if (!view.log().isInLog() || !isUpgraded.getAsBoolean()) {
-            throw ProblemException.conflict(ProblemType.NOT_UPGRADED, "the log is below protocol level 5, so it has no"
-                    + " policy of retention: upgrade all servers, and run 'synod upgrade'. Nothing is changed.");
+            throw ProblemException.notRaised("policy of retention");
         }
         RetentionStatus.Lowering lowering = status(view, limits).lowering();
         if (lowering != null && !mayLower) {
