@@ -54,8 +54,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file that tells commands and applications how to reach a cluster. The file is written by {@code synod up} or by
- * hand, as properties or YAML. It holds the {@code paxos.} properties of the cluster's services, and may also hold
- * these properties:
+ * hand. It is YAML if its name ends in {@code .yml} or {@code .yaml}, and properties otherwise. It holds the
+ * {@code paxos.} properties of the cluster's services, and may also hold these properties:
  *
  * <pre>
  *   synod.http.learner-0=127.0.0.1:8800   where a node answers HTTP; by default 1,000 above its UDP port
@@ -133,7 +133,7 @@ public final class ClusterFile {
      */
     public static ClusterFile read(Path path, Map<String, String> overrides) {
         try {
-            String text = TextFile.read(path, BYTES_MAX, TextFile.Comments.OF_WHOLE_LINES);
+            String text = TextFile.read(path, BYTES_MAX);
             List<Setting> settings = new ArrayList<>(parse(path.toString(), text));
             overrides.forEach((name, value) -> settings.add(new Setting(name, value, settings.size() + 1)));
             return new ClusterFile(settings, path.toAbsolutePath().getParent());
@@ -148,7 +148,7 @@ public final class ClusterFile {
     }
 
     /**
-     * Reads the text of a file.
+     * Reads the text of a properties file.
      *
      * @throws ConfigurationException if it does not describe a cluster
      */
@@ -173,8 +173,7 @@ public final class ClusterFile {
     }
 
     private static List<Setting> parse(String name, String text) {
-        boolean yaml = YAML_NAME.matcher(name).matches() || PropertiesText.isYaml(text);
-        List<Setting> settings = yaml ? YamlText.parse(text) : PropertiesText.parse(text);
+        List<Setting> settings = YAML_NAME.matcher(name).matches() ? YamlText.parse(text) : PropertiesText.parse(text);
         if (!settings.isEmpty() && settings.stream().noneMatch(ClusterFile::isOfCluster)) {
             throw ConfigurationException.unreadable("line " + settings.getFirst().line(),
                     "this is no cluster file: it sets nothing that begins with paxos.cluster. or the like");

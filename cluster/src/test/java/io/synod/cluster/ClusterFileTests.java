@@ -203,24 +203,30 @@ class ClusterFileTests {
                 "---\n" + yaml.replace("\n", "  # why\n"),
                 yaml.replace("k\u00f6ln", "\"k\u00f6ln\"").replace("- 127.0.0.1:12700", "- '127.0.0.1:12700'"));
         for (String form : forms) {
+            String name = form.contains("=") ? "cluster.conf" : "cluster.yml";
             for (String end : List.of("\n", "\r\n", "\r")) {
                 String text = form.replace("\n", end);
-                requireKoeln(text.getBytes(StandardCharsets.UTF_8));
-                requireKoeln(("\uFEFF" + text).getBytes(StandardCharsets.UTF_8));
-                requireKoeln(("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE));
-                requireKoeln(("\uFEFF" + text).getBytes(StandardCharsets.UTF_16BE));
+                requireKoeln(name, text.getBytes(StandardCharsets.UTF_8));
+                requireKoeln(name, ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8));
+                requireKoeln(name, ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE));
+                requireKoeln(name, ("\uFEFF" + text).getBytes(StandardCharsets.UTF_16BE));
             }
         }
     }
 
-    private void requireKoeln(byte[] bytes) throws IOException {
-        for (String name : List.of("cluster.properties", "cluster.conf")) {
-            ClusterFile cluster = ClusterFile.read(Files.write(directory.resolve(name), bytes));
-            assertThat(cluster.addresses().name()).isEqualTo("k\u00f6ln");
-            assertThat(cluster.addresses().addresses()).hasSize(4)
-                    .containsEntry(NodeId.of(NodeType.ACCEPTOR, 1), PeerAddress.parse("127.0.0.1:12701"));
-            assertThat(cluster.quorums().phase1()).isEqualTo(2);
-        }
+    private void requireKoeln(String name, byte[] bytes) throws IOException {
+        ClusterFile cluster = ClusterFile.read(Files.write(directory.resolve(name), bytes));
+        assertThat(cluster.addresses().name()).isEqualTo("k\u00f6ln");
+        assertThat(cluster.addresses().addresses()).hasSize(4)
+                .containsEntry(NodeId.of(NodeType.ACCEPTOR, 1), PeerAddress.parse("127.0.0.1:12701"));
+        assertThat(cluster.quorums().phase1()).isEqualTo(2);
+    }
+
+    /** As properties, this text would have a known name, and describe the default cluster. */
+    @Test
+    void yamlUnderAnotherNameIsRefused() {
+        assertThatThrownBy(() -> read("synod.trimmer: 1\npaxos:\n  cluster:\n    name: orders\n"))
+                .hasMessageEndingWith("cluster.properties: line 2: it is YAML; its name must end in .yml or .yaml");
     }
 
     /** Each of these once made a command talk to another cluster than the file names. */
@@ -253,10 +259,9 @@ class ClusterFileTests {
     @Test
     void anotherEncodingIsRefusedWithFileAndLine() throws IOException {
         Path file = Files.write(directory.resolve("cluster.properties"),
-                "# Zo\u00eb\npaxos.cluster.name=k\u00f6ln\n".getBytes(StandardCharsets.ISO_8859_1));
+                "# one\npaxos.cluster.name=k\u00f6ln\n".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> ClusterFile.read(file)).isInstanceOf(ConfigurationException.class)
-                .hasMessage("the cluster file " + file
-                        + ": line 2 is not in UTF-8 but in another encoding, such as Windows-1252; save it as UTF-8");
+                .hasMessageStartingWith("the cluster file " + file + ": line 2 is not text in UTF-8");
     }
 
     @Test

@@ -48,7 +48,7 @@ public record HttpProtection(boolean tokens, boolean tls) {
             return NONE;
         }
         try {
-            String text = TextFile.read(note, NOTE_BYTES_MAX, TextFile.Comments.OF_WHOLE_LINES);
+            String text = TextFile.read(note, NOTE_BYTES_MAX);
             List<String> options = List.of(text.strip().split("\\s+", -1));
             if (!List.of(TOKENS, TLS).containsAll(options)) {
                 throw new CommandFailure(ExitStatus.USAGE, note + " must hold " + TOKENS + ", " + TLS + " or both");

@@ -69,7 +69,7 @@ final class LocalTokens {
     }
 
     private static List<String> readLines(Path entries) throws IOException {
-        return TextFile.read(entries, ENTRIES_BYTES_MAX, TextFile.Comments.OF_WHOLE_LINES).lines().toList();
+        return TextFile.read(entries, ENTRIES_BYTES_MAX).lines().toList();
     }
 
     private static boolean isEntryOf(Owner owner, String line) {

@@ -84,11 +84,11 @@ class LineReaderTests {
         }
     }
 
-    /** As Notepad, PowerShell, spreadsheets and old Macs save it, and where such files were joined. */
+    /** As Notepad, PowerShell and spreadsheets save it, and where such files were joined. */
     @Test
     void textIsTheSameHoweverItWasSaved() throws IOException {
         String text = "Zo\u00eb\n\ntwo words \n\uD83D\uDE00";
-        for (String end : List.of("\n", "\r\n", "\r")) {
+        for (String end : List.of("\n", "\r\n")) {
             for (String last : List.of("", end)) {
                 String saved = text.replace("\n", end) + last;
                 List<String> lines = List.of("Zo\u00eb", "", "two words ", "\uD83D\uDE00");
@@ -100,7 +100,21 @@ class LineReaderTests {
             }
         }
         assertThat(lines("\uFEFFa\r\n\uFEFFb\r\n".getBytes(StandardCharsets.UTF_8))).containsExactly("a", "b");
-        assertThat(lines("10 %\r20 %\ndone\n".getBytes(StandardCharsets.UTF_8))).containsExactly("10 %\r20 %", "done");
+        assertThat(lines("\uFEFF".getBytes(StandardCharsets.UTF_8))).isEmpty();
+        assertThat(lines("\uFFFD".getBytes(StandardCharsets.UTF_8))).containsExactly("\uFFFD");
+    }
+
+    /** It may end a line, as on old Macs, or be a part of the value. */
+    @Test
+    void aCarriageReturnAloneIsRefused() {
+        assertThatThrownBy(() -> all("a\nb\rc\r", 100, 10))
+                .hasMessageStartingWith("line 2 has a carriage return without a line feed");
+    }
+
+    @Test
+    void theLimitCountsBytesOfUtf8WithoutMarkAndLineEnd() throws IOException {
+        assertThat(all("\uFEFFab\u00eb\r\n", 4, 10)).containsExactly("ab\u00eb");
+        assertThatThrownBy(() -> all("abc\u00eb\r\n", 4, 10)).hasMessageStartingWith("line 1 is longer than 4 bytes");
     }
 
     @Test
@@ -119,10 +133,15 @@ class LineReaderTests {
     @Test
     void whatIsNoTextIsRefusedWithItsLineAndTakenRaw() throws IOException {
         byte[] latin1 = "a\nZo\u00eb\n".getBytes(StandardCharsets.ISO_8859_1);
-        assertThatThrownBy(() -> lines(latin1))
-                .hasMessage("line 2 is not in UTF-8 but in another encoding, such as Windows-1252");
-        assertThatThrownBy(() -> lines("a\nb\n".getBytes(StandardCharsets.UTF_16LE)))
-                .hasMessageStartingWith("line 1 has a zero byte: it is in UTF-16 without a byte-order mark");
+        LineReader reader = new LineReader(new ByteArrayInputStream(latin1), 10, false);
+        assertThat(reader.next(10)).containsExactly(Bytes.ofUtf8("a"));
+        assertThatThrownBy(() -> reader.next(10)).hasMessageStartingWith("line 2 is not text in UTF-8");
+        byte[] cut = {(byte) 0xFF, (byte) 0xFE, 'a', 0, 'b'};
+        for (byte[] bytes : List.of(cut, "a\nb\n".getBytes(StandardCharsets.UTF_16LE),
+                "\uFEFFa".getBytes(Charset.forName("UTF-32LE")),
+                "\u00feetta\n".getBytes(StandardCharsets.ISO_8859_1))) {
+            assertThatThrownBy(() -> lines(bytes)).hasMessageStartingWith("line 1 is not text in UTF-8");
+        }
         assertThat(new LineReader(new ByteArrayInputStream(latin1), 10, true).next(10))
                 .containsExactly(Bytes.ofUtf8("a"), Bytes.wrap(new byte[] {'Z', 'o', (byte) 0xEB}));
         byte[] marked = "\uFEFFa\r\n".getBytes(StandardCharsets.UTF_8);

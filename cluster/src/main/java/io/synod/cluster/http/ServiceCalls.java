@@ -138,7 +138,7 @@ public final class ServiceCalls {
      * @throws IOException if the file cannot be read, or holds no token
      */
     public static String readToken(Path file) throws IOException {
-        String token = TextFile.read(file, TOKEN_BYTES_MAX, TextFile.Comments.OF_WHOLE_LINES).strip();
+        String token = TextFile.read(file, TOKEN_BYTES_MAX).strip();
         if (!ConnectionString.isToken(token)) {
             throw new IOException("it holds no token, which is one line of printable ASCII");
         }

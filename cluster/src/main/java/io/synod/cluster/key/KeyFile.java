@@ -30,7 +30,7 @@ public final class KeyFile {
 
     static String readText(String named, Path file) {
         try {
-            return TextFile.read(file, BYTES_MAX, TextFile.Comments.ANYWHERE);
+            return TextFile.read(file, BYTES_MAX);
         } catch (NoSuchFileException e) {
             throw new ConfigurationException(named, file, "there is no such file; ./synod keygen makes one");
         } catch (IOException e) {

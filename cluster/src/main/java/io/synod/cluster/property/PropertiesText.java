@@ -13,21 +13,15 @@ import java.util.regex.Pattern;
  */
 public final class PropertiesText {
 
+    /** No property has one of these names. They begin a section of YAML, whose lines would otherwise be ignored. */
+    public static final List<String> SECTIONS = List.of("paxos", "synod");
+    /** Why a properties file that sets one of the {@link #SECTIONS} is refused. */
+    public static final String IS_YAML = "it is YAML; its name must end in .yml or .yaml";
+
     /** Matches the blanks at the end of a line, except a blank that a backslash escapes. */
     private static final Pattern BLANKS_AT_END = Pattern.compile("(?<!\\\\)[ \\t\\f]+$", Pattern.MULTILINE);
 
-    /**
-     * Matches {@code paxos:} or {@code synod:} without a value. Such a line shows that the file is YAML, because the
-     * line would be meaningless in a properties file.
-     */
-    private static final Pattern YAML_START = Pattern.compile("^(paxos|synod):[ \\t]*(#.*)?$", Pattern.MULTILINE);
-
     private PropertiesText() {}
-
-    /** Returns whether a text is YAML, whatever the name of its file says. */
-    public static boolean isYaml(String text) {
-        return YAML_START.matcher(text).find();
-    }
 
     /** Returns the text without blanks at the ends of its lines. */
     public static String trimmed(String text) {
@@ -55,6 +49,9 @@ public final class PropertiesText {
             } catch (IOException | IllegalArgumentException e) {
                 throw ConfigurationException.unreadable("line " + number,
                         "a backslash and u begin the number of a character; write two backslashes for one");
+            }
+            if (SECTIONS.stream().anyMatch(one::containsKey)) {
+                throw ConfigurationException.unreadable("line " + number, IS_YAML);
             }
             one.forEach((name, value) -> settings.add(new Setting(name.toString(), value.toString(), number)));
         }

@@ -33,10 +33,6 @@ public final class YamlText {
     /** A few aliases of aliases can stand for more values than fit into memory. */
     private static final int VALUES_MAX = 100_000;
 
-    /** Matches a tab before a comment, at the end of a line, or after the sign that begins a value. */
-    private static final Pattern STRAY_TAB =
-            Pattern.compile("(?m)\\t(?=[ \\t]{0,200}(#|$))|(?<=[:,\\[-][ \\t]{0,200})\\t");
-
     private static final Pattern FROM_INDEX = Pattern.compile("\\[\\d+].*");
 
     /** A name or a value, with its line. Scalars are equal by their values, so that SnakeYAML can compare names. */
@@ -77,15 +73,6 @@ public final class YamlText {
      * @throws ConfigurationException naming a line that is malformed
      */
     public static List<Setting> parse(String text) {
-        try {
-            return read(text);
-        } catch (ConfigurationException e) {
-            // SnakeYAML refuses some tabs that YAML allows, and that commands have always taken for spaces.
-            return read(STRAY_TAB.matcher(text).replaceAll(" "));
-        }
-    }
-
-    private static List<Setting> read(String text) {
         LoaderOptions options = new LoaderOptions();
         options.setAllowDuplicateKeys(false);
         options.setMaxAliasesForCollections(Integer.MAX_VALUE);

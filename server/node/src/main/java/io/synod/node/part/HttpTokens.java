@@ -127,7 +127,7 @@ public final class HttpTokens {
 
     private static String text(PropertyValues properties, byte[] file) {
         try {
-            return TextFile.decode(file, TextFile.Comments.ANYWHERE);
+            return TextFile.decode(file);
         } catch (IOException e) {
             throw TOKENS_FILE.refuse(properties.find(TOKENS_FILE), "it cannot be read: " + e.getMessage());
         }

@@ -84,13 +84,23 @@ class ConfigurationFileTests {
     void whatCannotBeReadIsOneLineWithFileAndLine() throws IOException {
         refused("a.yml", "paxos:\n\tid: 1\n".getBytes(StandardCharsets.UTF_8), "line 2: found character '\\t(TAB)'");
         refused("b.yml", "paxos:\n  cluster:\n    name: k\u00f6ln\n".getBytes(StandardCharsets.ISO_8859_1),
-                "line 3 is not in UTF-8");
+                "line 3 is not text in UTF-8");
         refused("c.properties", "paxos.cluster.name=k\u00f6ln\n".getBytes(StandardCharsets.ISO_8859_1),
-                "line 1 is not in UTF-8");
+                "line 1 is not text in UTF-8");
         refused("d.properties", YAML.getBytes(StandardCharsets.UTF_8),
                 "it is YAML; its name must end in .yml or .yaml");
         refused("e.yml", "a: 1\na: 2\n".getBytes(StandardCharsets.UTF_8), "line 2: found duplicate key a");
         refused("f.properties", "paxos.clustername=a\n".getBytes(StandardCharsets.UTF_8), "paxos.cluster.name?");
+        refused("g.yml", PROPERTIES.getBytes(StandardCharsets.UTF_8), "must be 'name: value'");
+        refused("h.yml", "paxos:\n\u00a0\u00a0id: 1\n".getBytes(StandardCharsets.UTF_8), "line 2 has the invisible");
+        refused("i.properties", "a=C:\\users\n".getBytes(StandardCharsets.UTF_8), "Malformed \\uxxxx");
+    }
+
+    @Test
+    void aHintNamesTheFormatOfAFileWithoutExtension() throws IOException {
+        Path file = Files.writeString(folder.resolve("cluster"), "paxos.cluster.name=orders\n");
+        assertThat(environment("spring.config.import", file.toUri() + "[.properties]")
+                .getProperty("paxos.cluster.name")).isEqualTo("orders");
     }
 
     private void refused(String name, byte[] bytes, String why) {

@@ -25,11 +25,19 @@ import org.springframework.core.io.support.SpringFactoriesLoader;
 /** Commands read YAML without Spring, and must make of a text what services make of it. */
 class YamlTextTests {
 
+    @TempDir
+    @SuppressWarnings("NullAway.Init") // set by JUnit
+    Path folder;
+
+    private ClusterFile clusterFile(String text) throws IOException {
+        return ClusterFile.read(Files.writeString(folder.resolve("cluster.yml"), text));
+    }
+
     private static Map<String, String> ofServices(String text) throws IOException {
         Map<String, String> values = new TreeMap<>();
-        // The first loader is the one by which services read their files.
+        // The second loader is the one by which services read YAML.
         PropertySourceLoader loader =
-                SpringFactoriesLoader.forDefaultResourceLocation().load(PropertySourceLoader.class).getFirst();
+                SpringFactoriesLoader.forDefaultResourceLocation().load(PropertySourceLoader.class).get(1);
         for (PropertySource<?> source : loader
                 .load("test", new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8)))) {
             for (String name : ((EnumerablePropertySource<?>) source).getPropertyNames()) {
@@ -78,7 +86,8 @@ class YamlTextTests {
     @ValueSource(strings = {"a: 1\n\tkeys: secret\n", "a: 1\nb: *x\n", "a: 1\nb: 'secret", "a: 1\nb: \"secret\" y\n",
             "a: 1\nb: secret: d\n", "a: 1\nsecret", "a: 1\n  b: secret\n", "a: 1\na: secret\n", "a: 1\n```\n",
             "a: 1\n- secret\n", "a: 1\nb: [secret", "a: 1\nb: secret\u0001\n", "a: 1\nb: !!int secret\n",
-            "a: 1\nb: !!map secret\n", "a: 1\nb: !!java.io.File secret\n", "a: 1\nb: {<<: secret}\n"})
+            "a: 1\nb: !!map secret\n", "a: 1\nb: !!java.io.File secret\n", "a: 1\nb: {<<: secret}\n",
+            "a: 1\n\t# secret\n"})
     void whatServicesRefuseIsRefusedWithItsLineButNotItsText(String text) {
         assertThatThrownBy(() -> ofServices(text)).isInstanceOf(RuntimeException.class);
         assertThatThrownBy(() -> YamlText.parse(text)).isInstanceOf(ConfigurationException.class)
@@ -86,7 +95,7 @@ class YamlTextTests {
     }
 
     @Test
-    void aRefusalNamesTheFileAndWhereAnOpenQuoteBegins(@TempDir Path folder) throws IOException {
+    void aRefusalNamesTheFileAndWhereAnOpenQuoteBegins() throws IOException {
         Path file = Files.writeString(folder.resolve("cluster.yml"), "paxos:\n  id: '1\n  role: replica\n");
         assertThatThrownBy(() -> ClusterFile.read(file)).hasMessageStartingWith(file + ": line 4: ")
                 .hasMessageEndingWith("from line 2");
@@ -96,12 +105,6 @@ class YamlTextTests {
     void aSettingHasTheLineOfItsNameOrOfItsElement() {
         assertThat(YamlText.parse("a: &x 1\nb:\n  - 2\n  - 3\nc: *x\n---\nd: []\n")).extracting(Setting::line)
                 .containsExactly(1, 3, 4, 5, 7);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"a:\t1\t\n\t\nb: [x,\ty]\n", "a: 1\t# one\n\t# two\nb:\n  - \tx\n  - y\n"})
-    void tabsThatIndentNothingAreSpaces(String text) {
-        assertThat(ofCommands(text)).isEqualTo(Map.of("a", "1", "b[0]", "x", "b[1]", "y"));
     }
 
     @Test
@@ -127,23 +130,23 @@ class YamlTextTests {
             a:1,b:2,c:3     | [d:4]
             [a:1, b:2, c:3] | d:4
             """)
-    void aLaterDocumentReplacesAWholeList(String earlier, String later) {
-        ClusterFile file = ClusterFile
-                .of("paxos:\n  cluster.replicas: " + earlier + "\n---\npaxos.cluster:\n  Replicas: " + later + "\n");
+    void aLaterDocumentReplacesAWholeList(String earlier, String later) throws IOException {
+        ClusterFile file = clusterFile(
+                "paxos:\n  cluster.replicas: " + earlier + "\n---\npaxos.cluster:\n  Replicas: " + later + "\n");
         assertThat(file.values().get(PaxosProperties.REPLICAS)).containsExactly("d:4");
     }
 
     @Test
-    void aDocumentOfAProfileMaySetOnlyWhatTheCommandDoesNotUse() {
+    void aDocumentOfAProfileMaySetOnlyWhatTheCommandDoesNotUse() throws IOException {
         String common = "paxos:\n  cluster.replicas: [a:1]\n";
         String ofProfile = "---\nspring.config.activate.on-profile: second\n";
 
-        assertThat(ClusterFile.of(common + ofProfile + "paxos.id: 1\n").learnerAddresses()).hasSize(1);
+        assertThat(clusterFile(common + ofProfile + "paxos.id: 1\n").learnerAddresses()).hasSize(1);
         for (String used : List.of("paxos.cluster.replicas: [b:2]", "synod.http.replica-0: b:2")) {
-            assertThatThrownBy(() -> ClusterFile.of(common + ofProfile + used)).hasMessageStartingWith("line 5: ")
+            assertThatThrownBy(() -> clusterFile(common + ofProfile + used)).hasMessageContaining("line 5: ")
                     .hasMessageContaining("spring.config.activate");
         }
         // A file with one document has no alternatives that a command would have to choose between.
-        assertThat(ClusterFile.of(ofProfile + common).learnerAddresses()).hasSize(1);
+        assertThat(clusterFile(ofProfile + common).learnerAddresses()).hasSize(1);
     }
 }
