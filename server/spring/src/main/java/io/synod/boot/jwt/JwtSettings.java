@@ -88,7 +88,7 @@ public record JwtSettings(String issuer, String audience, String claim, Map<Stri
             List<String> parts = List.of(entry.strip().split("\\s+", -1));
             List<String> words = parts.subList(1, parts.size());
             try {
-                ClaimedRights.requireUnambiguous(words);
+                ClaimedRights.requireAllMeaningful(words);
             } catch (IllegalArgumentException e) {
                 throw JWT_SUBJECTS.refuse(entry, "must be a subject and its rights; " + e.getMessage());
             }

@@ -31,7 +31,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Date;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,8 +38,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Judges the JWTs of one provider. A caller is valid until its token expires, or the key that has signed the token
@@ -51,8 +48,6 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
 
     static final int CACHED_MAX = 4_096;
 
-    private static final Logger log = LoggerFactory.getLogger(JwtVerifier.class);
-    private static final int WARNINGS_MAX = 1_000;
     private static final List<JWSAlgorithm> ALGORITHMS = List.of(JWSAlgorithm.RS256, JWSAlgorithm.RS384,
             JWSAlgorithm.RS512, JWSAlgorithm.PS256, JWSAlgorithm.PS384, JWSAlgorithm.PS512, JWSAlgorithm.ES256,
             JWSAlgorithm.ES384, JWSAlgorithm.ES512);
@@ -65,7 +60,6 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
 
     private final String claim;
     private final TokenWords words;
-    private final Set<String> warned = new HashSet<>();
     private final InstantSource clock;
     private final ProviderKeys keys;
     private final JWSKeySelector<SecurityContext> selector;
@@ -136,21 +130,11 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
         String name = NAME_PREFIX + claims.getSubject();
         try {
             ClaimedRights rights = ClaimedRights.of(words.of(claims));
-            if (rights.ambiguity() != null) {
-                warnOnce(ProviderKeys.printable(name) + ": " + rights.ambiguity());
-            }
             return new Caller(name, rights.role(), rights.grant(),
                     () -> clock.instant().isBefore(expiry) && keys.has(key));
         } catch (IllegalArgumentException e) {
             throw new ProblemException(HttpURLConnection.HTTP_FORBIDDEN, ProblemType.ROLE_TOO_SMALL,
                     "the claim '" + claim + "' (" + JWT_CLAIM + ") gives " + name + " no rights: " + e.getMessage());
-        }
-    }
-
-    private synchronized void warnOnce(String warning) {
-        if (warned.size() < WARNINGS_MAX && warned.add(warning)) {
-            log.warn("Ambiguous rights of {}{}", warning,
-                    warned.size() == WARNINGS_MAX ? ". Further subjects are not named" : "");
         }
     }
 

@@ -191,7 +191,7 @@ final class ProviderKeys implements AutoCloseable {
         }
     }
 
-    static String printable(@Nullable Object ofProvider) {
+    private static String printable(@Nullable Object ofProvider) {
         return String.format("%.1000s", ofProvider).replaceAll("[^ -~]", "?");
     }
 

@@ -21,14 +21,14 @@ class ClaimedRightsTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            roles               | {"roles":"synod:operator synod:reader synod:all"}      | OPERATOR  | all names
-            scp                 | {"scp":"operator  synod:submitter synod:all"}          | SUBMITTER | all names
-            realm_access.roles  | {"realm_access":{"roles":"synod:all synod:reader"}}    | READER    | all names
+            roles               | {"roles":"synod:all:operator synod:all:reader"}        | OPERATOR  | all names
+            scp                 | {"scp":"operator  synod:all:submitter"}                | SUBMITTER | all names
+            realm_access.roles  | {"realm_access":{"roles":"synod:all:reader"}}          | READER    | all names
             access.my.app.roles | {"access":{"my.app":{"roles":["read:stream:a"]}}}      | READER    | read:stream:a
             https://a.example/r | {"https://a.example/r":["write:lock:a"]}               | SUBMITTER | write:lock:a
             permissions         | {"permissions":["read:users","write:stream:a"]}        | SUBMITTER | write:stream:a
             roles               | {"roles":["read:billing:invoices","read:stream:a"]}    | READER    | read:stream:a
-            scope               | {"scope":"synod:reader write:stream:a"}                | READER    | read:stream:a
+            scope               | {"scope":"openid erase:stream:a"}                      | OPERATOR  | erase:stream:a
             """)
     void readsTheClaimsThatProvidersIssue(String name, String json, HttpRole role, String grant) throws ParseException {
         ClaimedRights rights = read(json, name);
@@ -41,16 +41,14 @@ class ClaimedRightsTests {
             null                                      | no such claim
             []                                        | a role for all names
             "operator read:users"                     | a role for all names
-            "synod:submitter"                         | a role for all names
-            "synod:submitter write-stream-a"          | a role for all names
-            "synod:all"                               | a role for all names
+            "write-stream-a"                          | a role for all names
             {"synod:reader":true}                     | array of strings
             ["synod:reader",7]                        | array of strings
-            "synod:submitter synod:write:stream:a"    | is none of
-            "synod:submitter write:streams:a"         | a role for all names
-            "synod:submitter wirte:stream:a"          | a role for all names
-            "synod:submitter write:stream"            | a role for all names
-            "synod:submitter write:stream:"           | is empty
+            "write:stream:a synod:write:stream:a"     | is none of
+            "write:streams:a"                         | a role for all names
+            "wirte:stream:a"                          | a role for all names
+            "write:stream"                            | a role for all names
+            "write:stream:"                           | is empty
             ["write:stream:a synod:operator"]         | its prefix
             """)
     void aClaimWithoutRightsOrWithAMisspelledOneAllowsNothing(String json, String why) {
@@ -60,17 +58,20 @@ class ClaimedRightsTests {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            synod:operator write:stream:a write:stream:b | erase:stream:a erase:stream:b | erase:stream:PREFIX
-            synod:operator erase:stream:a write:stream:b | erase:stream:a write:stream:b | erase:stream:PREFIX
-            synod:reader write:stream:a                  | read:stream:a                 | remove it
-            synod:reader write:stream:a erase:stream:b   | read:stream:a erase:stream:b  | remove it
-            synod:all synod:operator write:stream:a      | write:stream:a                | synod:all:ROLE
-            synod:all synod:reader write:stream:a        | read:stream:a                 | synod:all:ROLE
+            synod:operator                     | synod:all:operator
+            synod:operator write:stream:a      | erase:stream:PREFIX
+            synod:submitter write:stream:a     | write:KIND:PREFIX
+            synod:reader write:stream:a        | read:KIND:PREFIX
+            synod:reader synod:all:operator    | synod:all:reader
+            synod:all synod:operator           | synod:all:operator
+            synod:all write:stream:a           | remove it
             """)
-    void ambiguousWordsComeWithAWarning(String words, String meaning, String advice) {
-        List<String> ambiguous = List.of(words.split(" ", -1));
-        assertThat(allowed(ambiguous)).isEqualTo(allowed(List.of(meaning.split(" ", -1))));
-        assertThat(ClaimedRights.of(ambiguous).ambiguity()).contains(advice);
+    void aRoleWithoutNamesAndAllNamesWithoutARoleAreRefusedWithTheirReplacement(String claim, String replacement) {
+        List<String> words = List.of(claim.split(" ", -1));
+        for (List<String> order : List.of(words, words.reversed())) {
+            assertThatIllegalArgumentException().isThrownBy(() -> ClaimedRights.of(order))
+                    .withMessageContainingAll("replace it by", replacement);
+        }
     }
 
     @Test
@@ -83,7 +84,6 @@ class ClaimedRightsTests {
             Set<String> sum = new TreeSet<>();
             words.forEach(word -> sum.addAll(allowed(List.of(word))));
             assertThat(allowed(words)).as("%s", words).isEqualTo(sum);
-            assertThat(ClaimedRights.of(words).ambiguity()).isNull();
         }
     }
 

@@ -140,7 +140,7 @@ class JwtVerifierTests {
                     401, "algorithm");
             assertRefused(verifier, new PlainObject(claims()).serialize(), 401, "not signed");
             String changed = signed(first, claims())
-                    .replaceFirst("\\..*\\.", "." + claims("roles", "synod:operator").toBase64URL() + ".");
+                    .replaceFirst("\\..*\\.", "." + claims("roles", "synod:all:operator").toBase64URL() + ".");
             for (String token : List.of(changed, signed(key("first"), claims()), signed(second, claims()),
                     signed(JWSAlgorithm.RS256, "JWT",
                             new RSASSASigner(weak.toPrivateKey(), Set.of(AllowWeakRSAKey.getInstance()))))) {
@@ -351,7 +351,7 @@ class JwtVerifierTests {
     private Payload claims(String name, @Nullable Object value) {
         Map<String, @Nullable Object> claims = new HashMap<>();
         claims.putAll(Map.of("iss", settings.issuer(), "aud", "synod", "sub", "ada", "exp", START + 300,
-                "roles", "synod:reader synod:all"));
+                "roles", "synod:all:reader"));
         claims.put(name, value);
         return new Payload(claims);
     }

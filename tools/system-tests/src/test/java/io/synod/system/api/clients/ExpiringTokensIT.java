@@ -196,7 +196,7 @@ class ExpiringTokensIT {
 
     @Test
     void theAuditLogNamesTheSubjectOnOneLineAndNeverTheToken() {
-        String token = provider.token("auth0|7\nrole=none", LONG, "synod:operator", "synod:all");
+        String token = provider.token("auth0|7\nrole=none", LONG, "synod:all:operator");
         replicas.guarded().send(request("replica-0", "/actuator/loggers/unused", token)
                 .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString("{}")).build())
                 .requireStatus(204);
@@ -205,7 +205,7 @@ class ExpiringTokensIT {
         assertThat(cluster.log("replica-0")).doesNotContain(token);
         position("replica-0", provider.token("stranger", LONG, "operator")).requireStatus(403);
         assertThat(position("replica-0", provider.token("bare", LONG, "synod:operator")).requireStatus(403).text())
-                .contains("synod:all");
+                .contains("synod:all:operator");
     }
 
     private static Path tokenFile() {

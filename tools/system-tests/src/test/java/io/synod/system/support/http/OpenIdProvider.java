@@ -73,7 +73,7 @@ public final class OpenIdProvider implements AutoCloseable {
      * Returns a new token.
      *
      * @param lifetime ends up to a second early, because an expiry is a whole second
-     * @param words such as {@code synod:submitter} with {@code synod:all}, or {@code write:stream:orders-}
+     * @param words such as {@code synod:all:submitter} or {@code write:stream:orders-}
      */
     public String token(String subject, Duration lifetime, String... words) {
         SigningKey signing = key;
