@@ -45,7 +45,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # .ci/run builds earlier releases from the history.
+          # .ci/run builds the last release from the history.
           fetch-depth: 0
           persist-credentials: false
       # The last version is the one on the path. It is the oldest Java that Maven may run on, and Maven must find the JDK 25.

@@ -1,7 +1,7 @@
-# The values with which synod.yaml is rendered from the chart. The names and selectors are those of Synod 0.3.0, because
-# Kubernetes does not let them change.
+# The values with which synod.yaml is rendered from the chart. The names and selectors must stay as they are, because
+# Kubernetes does not let them change in a running cluster.
 separateRoles: true
 shortNames: true
 antiAffinity: required
-# Scripts that were written for 0.3.0 delete the acceptors' pods themselves, and must not meet a rolling update.
+# Operators' scripts delete the acceptors' pods themselves, and must not meet a rolling update.
 updateStrategy: OnDelete

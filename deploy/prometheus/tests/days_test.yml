@@ -3,7 +3,7 @@ rule_files:
   - ../rules/synod.yml
 evaluation_interval: 30m
 tests:
-  # The scrubs of learners 0 and 1 are overdue. Learner 2 has a large store, 3 is new, 4 scrubs, and 5 runs 0.5.0.
+  # The scrubs of learners 0 and 1 are overdue. Learner 2 has a large store, 3 is new, 4 scrubs, and 5 reports no scrub.
   - interval: 30m
     input_series:
       - series: 'paxos_learner_scrub_end_time_seconds{instance="learner-0"}'

@@ -17,7 +17,7 @@ tolerations: {{ toJson . }}
 priorityClassName: {{ quote . }}
 {{- end }}
 {{- $context := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
-{{- /* With --reuse-values, a release of version 0.4.0 lacks every value that has been added since. */}}
+{{- /* With --reuse-values, a release lacks the values that the chart has got since its installation. Its volumes belong to this user. */}}
 {{- if not (and (hasKey .Values "fullnameOverride") (hasKey .Values "priorityClassName")) }}
 {{- $context = merge $context (dict "runAsUser" 10001 "runAsGroup" 10001 "fsGroup" 10001) }}
 {{- end }}

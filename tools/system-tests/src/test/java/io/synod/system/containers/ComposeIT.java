@@ -1,7 +1,6 @@
 package io.synod.system.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.Append;
 import io.synod.Codec;
@@ -73,24 +72,26 @@ class ComposeIT {
     }
 
     @Test
-    void theVolumesOfVersion040GetAConnectionString() throws Exception {
-        Path release = Release.version040(ComposeIT.class).root();
-        Images.buildOf(release, "release-040", List.of("replica", "client"));
+    void theVolumesOfTheLastReleaseKeepTheirValuesAndTheirConnectionString() throws Exception {
+        Path release = Release.last(ComposeIT.class).root();
+        Images.buildOf(release, "last-release", List.of("replica", "client"));
         Images.build(List.of("replica", "client"));
-        up(release.resolve(REPLICAS), "release-040");
+        up(release.resolve(REPLICAS), "last-release");
         String operator = compose("run --rm -T --entrypoint cat keys /etc/synod/operator/operator.token");
         Await.until("the release takes a value", SOON,
                 () -> Commands.run(SOON, List.of("curl", "-fsS", "-H", "Authorization: Bearer " + operator, "-H",
                         "Idempotency-Key: first", "-d", "before",
                         "http://127.0.0.1:" + (8_500 + portOffset) + "/api/values?stream=kept")).exit() == 0);
-        // An editor may save the file of tokens without its last line break.
+        String url = compose("run --rm -T url");
+        // An operator revokes a token, with an editor that saves the file without its last line break.
+        compose("run --rm -T --entrypoint sed keys -i /^operator:/d /etc/synod/http/tokens");
         compose("run --rm -T --entrypoint truncate keys -s -1 /etc/synod/http/tokens");
 
         up(Synod.root().resolve(REPLICAS), "latest");
 
-        try (var synod = io.synod.Synod.connect(compose("run --rm -T url"))) {
+        assertThat(compose("run --rm -T url")).isEqualTo(url);
+        try (var synod = io.synod.Synod.connect(url)) {
             Log<String> log = synod.log(Codec.TEXT);
-            assertThatThrownBy(() -> log.append("too early").join()).hasMessageContaining("upgrade");
             compose("run --rm -T upgrade");
             log.stream("kept").update(_ -> Append.of("after").to("kept"));
             assertThat(log.stream("kept").read().values()).containsExactly("before", "after");

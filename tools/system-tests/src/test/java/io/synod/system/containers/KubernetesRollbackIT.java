@@ -81,7 +81,7 @@ class KubernetesRollbackIT {
         requireWhole(cluster, load, 3);
     }
 
-    /** The revisions of version 0.4.0 have no check. This rollback also replaces the remaining pod. */
+    /** An operator skips the check if its job cannot start. This rollback also replaces the remaining pod. */
     private static void rollBackWithoutTheCheck(Kubernetes cluster, KubernetesLoad load) {
         cluster.run("helm rollback synod 1 --no-hooks" + forceConflicts(cluster));
 

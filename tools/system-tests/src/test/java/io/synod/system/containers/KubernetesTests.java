@@ -106,7 +106,7 @@ class KubernetesTests {
                 .isEqualTo(Files.readString(Synod.root().resolve("deploy/kubernetes/synod.yaml")));
     }
 
-    /** Kubernetes refuses to change these fields, so the manifests of 0.3.0 could not be applied again. */
+    /** Kubernetes refuses to change these fields, so other values would keep a running cluster from an update. */
     @ParameterizedTest
     @ValueSource(strings = {"StatefulSet/acceptor", "StatefulSet/proposer", "StatefulSet/learner", "Deployment/client"})
     void theManifestsKeepTheNamesAndSelectorsOfTheRelease(String name) throws IOException {
@@ -247,7 +247,7 @@ class KubernetesTests {
                 .contains("runAsNonRoot").doesNotContain("runAsUser", "runAsGroup", "\"fsGroup\"");
     }
 
-    /** An upgrade from version 0.4.0 with --reuse-values has none of these values. */
+    /** A release that was always upgraded with --reuse-values may have none of these values. */
     @Test
     void aValueThatAnEarlierReleaseLacksHasItsDefault() throws IOException {
         assertThat(objects(TEMPLATE + "--set podSecurityContext=null,podAnnotations=null,priorityClassName=null,"

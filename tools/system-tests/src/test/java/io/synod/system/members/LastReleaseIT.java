@@ -5,22 +5,125 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.Append;
 import io.synod.Codec;
 import io.synod.ConsumerClaim;
+import io.synod.protocol.Levels;
 import io.synod.system.support.Await;
+import io.synod.system.support.Commands;
+import io.synod.system.support.ProcessCluster;
+import io.synod.system.support.Requirement;
+import io.synod.system.support.Synod;
 import io.synod.system.support.Tags;
+import io.synod.torture.client.Client;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
-/** The last release beside this version. */
+/** The last release beside this version. The release's clients share one new cluster of this version. */
 @Tag(Tags.MEMBERS)
 @Tag(Tags.SLOW)
 @Order(1)
-class LastReleaseIT extends ReleaseScenarios {
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SuppressWarnings("NullAway.Init") // the fields are set before the first test
+class LastReleaseIT {
 
-    @Override
-    Release findRelease() {
-        return Release.last(getClass());
+    private static final Duration SOON = Duration.ofSeconds(90);
+
+    private Path directory;
+    private Release release;
+    private @Nullable ProcessCluster shared;
+
+    @BeforeAll
+    void startSharedCluster(@TempDir Path folder) {
+        directory = folder;
+        release = Release.last(getClass());
+        shared = ProcessCluster.up(present(folder), "--replicas", "1");
+    }
+
+    @AfterAll
+    void stopSharedCluster() {
+        if (shared != null) {
+            shared.close();
+        }
+    }
+
+    /** An application with the release's library runs through every step, and is never restarted (rule M26). */
+    @Test
+    void aLoadedClusterIsReplacedNodeByNodeGoesBackAndIsUpgraded(@TempDir Path folder) throws IOException {
+        Synod released = released(folder);
+        Synod present = present(folder);
+        int offset = ProcessCluster.freeOffset();
+        released.run("up", "--replicas", "3", "--port-offset", String.valueOf(offset)).requireOk();
+        try (ProcessCluster cluster = ProcessCluster.running(present, offset);
+                var rounds = start(present, ReleasedApplication.ROUNDS)) {
+            rounds.awaitMore();
+            for (Synod build : List.of(present, released, present)) {
+                for (int id = 0; id < 3; id++) {
+                    build.run("restart", "replica", String.valueOf(id)).requireOk();
+                    cluster.awaitAcceptor("replica-" + id, "VOTING");
+                    rounds.awaitMore();
+                }
+            }
+            assertThat(present.run("upgrade").requireOk().out()).isEqualTo(release.upgradeMessage() + "\n");
+            rounds.awaitMore();
+            present.run("members", "replace", "replica", "0").requireOk();
+            rounds.awaitMore();
+
+            long last = rounds.end();
+            assertThat(present.run("tail", "--stream", "rounds", "--from", "earliest").requireOk().out().lines())
+                    .hasSize(Math.toIntExact(last)).last().asString().endsWith("round " + last);
+            assertThat(cluster.exceptionsLogged()).isEmpty();
+            present.run("stop", "replica", "1").requireOk();
+            assertThat(released.run("restart", "replica", "1").exit())
+                    .as("a member can go back only to a release that speaks the cluster's level")
+                    .isEqualTo(release.speaksTheHighestLevel() ? 0 : 1);
+        }
+    }
+
+    @Test
+    void anApplicationWorksInANewClusterAndAfterItsRestore() throws IOException {
+        Synod present = shared().synod();
+        assertThat(shared().paxos("replica-0").at("/cluster/level").asInt()).isEqualTo(Levels.OWN.highest());
+        runBriefly();
+        present.run("backup", "backup").requireOk();
+        present.run("restore", "--cluster", clusterFile(present).toString(), "backup", "--yes").requireOk();
+        runBriefly();
+        Synod released = released(directory);
+        released.run("submit", "a value").requireOk();
+        released.run("status").requireOk();
+    }
+
+    /** Each example reads, decides and appends. Its folder has the client of the release. */
+    @Test
+    void theReleasedClientsForPythonAndTypeScriptWorkInANewCluster() throws IOException {
+        Path python = Client.PYTHON.folder(release.root());
+        Path typescript = Client.TYPESCRIPT.folder(release.root());
+        Requirement.LAST_RELEASE.orSkip(getClass(), Files.isDirectory(typescript.resolve("dist")));
+        Requirement.PYTHON_PACKAGES.orSkip(getClass(),
+                Commands.run(SOON, List.of(Client.python(), "-c", "import httpx, websockets")).exit() == 0);
+        Files.createSymbolicLink(Files.createDirectory(directory.resolve("node_modules")).resolve("synod-client"),
+                typescript);
+        Files.copy(typescript.resolve("examples/bank.ts"), directory.resolve("bank.mts"));
+        run(typescript.resolve("node_modules/.bin/tsc"), "--strict", "--target", "es2022", "--module", "nodenext",
+                "--types", "node", "--typeRoots", typescript.resolve("node_modules/@types"), "bank.mts");
+        String url = "synod://127.0.0.1:" + shared().httpPort("replica-0");
+
+        assertThat(run("env", "PYTHONPATH=" + python.resolve("src"), Client.python(),
+                python.resolve("examples/bank.py"), url))
+                .containsExactly("[True, True, False]", "{'account-a': 20, 'account-b': 80}");
+        assertThat(run("node", "bank.mjs", url)).containsExactly("3 of 10 transfers were made",
+                "checking: 10, savings: 90");
     }
 
     @Test
@@ -36,6 +139,45 @@ class LastReleaseIT extends ReleaseScenarios {
                 assertThat(attempts.out()).isEqualTo("0\n1\n");
             }
             assertThat(log.stream("mails").read().values()).containsExactly("sent order", "sent order");
+        }
+    }
+
+    private ProcessCluster shared() {
+        return Objects.requireNonNull(shared);
+    }
+
+    /** Returns this version's launcher for the cluster in a folder. */
+    private static Synod present(Path folder) {
+        return Synod.asShipped(folder, environment(folder));
+    }
+
+    /** Returns the release's launcher for the cluster in a folder. */
+    private Synod released(Path folder) throws IOException {
+        return Synod.asShipped(release.script(), Files.createDirectory(folder.resolve("old")), environment(folder));
+    }
+
+    private ReleasedApplication start(Synod launcher, String source) throws IOException {
+        return new ReleasedApplication(release, launcher.data(), source);
+    }
+
+    private static Path clusterFile(Synod launcher) {
+        return launcher.data().resolve("cluster.properties");
+    }
+
+    private static Map<String, String> environment(Path folder) {
+        return Map.of("SYNOD_DATA", folder.resolve("data").toString(), "SYNOD_JAVA_OPTS", Synod.QUICK_START);
+    }
+
+    private List<String> run(Object... words) {
+        Commands.Ended ended = Commands.run(directory, SOON, Stream.of(words).map(String::valueOf).toList());
+        assertThat(ended.exit()).as(ended.output()).isZero();
+        return ended.output().lines().toList();
+    }
+
+    private void runBriefly() throws IOException {
+        try (var rounds = start(shared().synod(), ReleasedApplication.ROUNDS)) {
+            rounds.awaitMore();
+            rounds.end();
         }
     }
 }

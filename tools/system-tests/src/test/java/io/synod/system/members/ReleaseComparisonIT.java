@@ -31,8 +31,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Makes the same requests and runs the same commands with a release and with this version. Each status, media
- * type, header, field and metric that the release has shown must be shown again. More may be shown.
+ * Makes the same requests and runs the same commands with the last release and with this version. Each status,
+ * media type, header, field and metric that the release has shown must be shown again. More may be shown.
  */
 @Tag(Tags.MEMBERS)
 class ReleaseComparisonIT {
@@ -96,16 +96,7 @@ class ReleaseComparisonIT {
     @ParameterizedTest
     @MethodSource("settings")
     void allThatTheLastReleaseShowsIsShownAgain(String setting) throws IOException {
-        requireShownAgain(Release.last(getClass()), setting);
-    }
-
-    @ParameterizedTest
-    @MethodSource("settings")
-    void allThatVersion040ShowsIsShownAgain(String setting) throws IOException {
-        requireShownAgain(Release.version040(getClass()), setting);
-    }
-
-    private void requireShownAgain(Release release, String setting) throws IOException {
+        Release release = Release.last(getClass());
         Set<String> before = observe(release.script(), directory.resolve("before"), setting);
         Set<String> after = observe(Synod.root().resolve("synod"), directory.resolve("after"), setting);
 
@@ -121,9 +112,9 @@ class ReleaseComparisonIT {
         Set<String> facts = new TreeSet<>();
         try (ProcessCluster cluster = ProcessCluster.up(synod, "--replicas", "1");
                 HttpClient http = HttpClient.newHttpClient()) {
-            // The first scrub ends some seconds after the start, and adds a field. Version 0.4.0 has no scrub.
+            // The first scrub ends some seconds after the start, and adds a field.
             Await.until("the first scrub has ended", Duration.ofSeconds(60),
-                    () -> cluster.paxos("replica-0").at("/history/scrub/passes").asLong(1) > 0);
+                    () -> cluster.paxos("replica-0").at("/history/scrub/passes").asLong(0) > 0);
             for (String request : REQUESTS.lines().toList()) {
                 if (request.endsWith("/prometheus")) {
                     Await.until("the consumer has its metrics", Duration.ofSeconds(30), () -> cluster

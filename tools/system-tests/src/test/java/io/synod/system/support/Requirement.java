@@ -46,8 +46,6 @@ public enum Requirement {
     KUBERNETES("the commands kubectl and helm, and a cluster's kubeconfig where SYNOD_KUBECONFIG says"),
     /** A built checkout of the last release. */
     LAST_RELEASE("a checkout of the last release, with Java and TypeScript built, where SYNOD_LAST_RELEASE says"),
-    /** A built checkout of version 0.4.0. */
-    RELEASE_040("a checkout of version 0.4.0, with Java and TypeScript built, where SYNOD_RELEASE_040 says"),
     /** Rules of the firewall. */
     FIREWALL("root and iptables"),
     /** File systems in files, mounted by this process. */
