@@ -15,7 +15,6 @@ import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The calls that submit values through a {@link ClientPart}, and the client's meters. A replica imports them too.
@@ -62,11 +61,9 @@ public class SubmissionConfiguration {
     }
 
     @Bean
-    SubmitHandlers submitHandlers(Submissions submissions, ClientSettings settings, ByteBudget budget,
-            JsonMapper mapper) {
+    SubmitHandlers submitHandlers(Submissions submissions, ClientSettings settings, ByteBudget budget) {
         Duration wait = Duration.ofNanos(settings.deadlineNanos()).plus(OUTCOME_MARGIN);
-        return new SubmitHandlers(submissions::submitInBatch, submissions, settings.valueBytesMax(), budget, wait,
-                mapper);
+        return new SubmitHandlers(submissions::submitInBatch, submissions, settings.valueBytesMax(), budget, wait);
     }
 
     @Bean

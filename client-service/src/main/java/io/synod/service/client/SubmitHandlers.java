@@ -6,9 +6,11 @@ import io.synod.boot.submit.AppendRequest;
 import io.synod.boot.submit.PostedWrite;
 import io.synod.client.output.RefusalReason;
 import io.synod.node.api.IdempotencyKeyHeader;
+import io.synod.node.api.JsonSchemas.Placed;
 import io.synod.node.api.SubmitApi;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.schema.RecordJson;
 import io.synod.node.sharing.Resource;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.TraceContext;
@@ -20,7 +22,6 @@ import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -28,7 +29,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers {@link SubmitApi#VALUE} and {@link SubmitApi#APPEND} with 201 and the value's place, or with a problem whose
@@ -41,7 +41,6 @@ final class SubmitHandlers {
 
     private final BiFunction<Bytes, @Nullable Bytes, CompletableFuture<ValueOutcome>> submissions;
     private final Submissions appends;
-    private final JsonMapper mapper;
     private final int valueBytesMax;
     private final ByteBudget budget;
     private final Duration wait;
@@ -58,10 +57,8 @@ final class SubmitHandlers {
             Submissions appends,
             int valueBytesMax,
             ByteBudget budget,
-            Duration wait,
-            JsonMapper mapper) {
+            Duration wait) {
         this.appends = appends;
-        this.mapper = mapper;
         this.submissions = submissions;
         this.valueBytesMax = valueBytesMax;
         this.budget = budget;
@@ -93,7 +90,7 @@ final class SubmitHandlers {
         if (!budget.tryTake(bytes)) {
             throw overloaded("Too many bytes of values wait at this client (paxos.client.queue-bytes-max).");
         }
-        String place;
+        Placed place;
         try {
             byte[] body = request.body().readNBytes(announced < 0 ? bodyBytesMax + 1 : (int) announced);
             if (body.length > bodyBytesMax) {
@@ -103,13 +100,12 @@ final class SubmitHandlers {
         } finally {
             budget.give(bytes);
         }
-        request.json(HttpURLConnection.HTTP_CREATED, place.getBytes(StandardCharsets.US_ASCII));
+        request.json(HttpURLConnection.HTTP_CREATED, RecordJson.bytes(place));
     }
 
-    /** Returns the place as JSON. */
-    private String decide(Request request, boolean isAppend, byte[] body, @Nullable Bytes key) {
+    private Placed decide(Request request, boolean isAppend, byte[] body, @Nullable Bytes key) {
         try {
-            PostedWrite write = PostedWrite.read(request, isAppend, body, key, mapper);
+            PostedWrite write = PostedWrite.read(request, isAppend, body, key);
             TraceContext trace = PostedWrite.traceOf(request);
             return trace == null ? submit(write) : submitTraced(write, trace);
         } catch (IllegalArgumentException e) {
@@ -126,7 +122,7 @@ final class SubmitHandlers {
         }
     }
 
-    private String submitTraced(PostedWrite write, TraceContext trace)
+    private Placed submitTraced(PostedWrite write, TraceContext trace)
             throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
         PostedWrite traced = write.with(trace, valueBytesMax);
         if (traced.equals(write) || (write.key() != null && !appends.keysIgnoreTraces())) {
@@ -143,7 +139,7 @@ final class SubmitHandlers {
         }
     }
 
-    private String submit(PostedWrite write)
+    private Placed submit(PostedWrite write)
             throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
         return switch (write) {
             case PostedWrite.Value value -> submitValue(value);
@@ -151,7 +147,7 @@ final class SubmitHandlers {
         };
     }
 
-    private String submitValue(PostedWrite.Value value)
+    private Placed submitValue(PostedWrite.Value value)
             throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
         if (value.hasLabels()) {
             appends.requireStreams();
@@ -167,7 +163,7 @@ final class SubmitHandlers {
         }
     }
 
-    private String submitAppend(PostedWrite.Append write)
+    private Placed submitAppend(PostedWrite.Append write)
             throws InterruptedException, ExecutionException, TimeoutException {
         CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
         appends.submit(write.append(), write.key(), write.log(), outcome::complete);
@@ -179,12 +175,11 @@ final class SubmitHandlers {
         };
     }
 
-    private String outcome(ValueOutcome outcome) {
+    private Placed outcome(ValueOutcome outcome) {
         return switch (outcome) {
             // The index is null if other values precede this one, and no learner told in time how many.
-            case ValueOutcome.Decided decided -> "{\"instance\":" + decided.instance() + ",\"index\":"
-                    + (decided.index() < 0 ? "null" : String.valueOf(decided.index()))
-                    + ",\"logId\":\"" + decided.log() + "\"}";
+            case ValueOutcome.Decided decided -> new Placed(decided.instance(),
+                    decided.index() < 0 ? null : decided.index(), decided.log().toString());
             case ValueOutcome.NodeFailed failed ->
                     throw unknown("This client failed: " + failed.why() + "; the value may be decided.", null, null);
             case ValueOutcome.Refused refused -> throw refused(refused.reason(), refused.detail());

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The status and the body that answer each outcome. */
 class SubmitHandlersTests {
@@ -40,7 +39,7 @@ class SubmitHandlersTests {
     private final ByteBudget budget = new ByteBudget(2 * VALUE_BYTES_MAX);
     private final SubmitHandlers handlers = new SubmitHandlers(this::submit,
             new MemoryCluster().submissions(), VALUE_BYTES_MAX, budget,
-            Duration.ofMillis(10), JsonMapper.shared());
+            Duration.ofMillis(10));
     private final CallServer server = new CallServer(Api.TABLE, Guard.ofService(null, null, List.of(), List.of()),
             List.of(new Binding(SubmitApi.VALUE, handlers::value)));
     private final MockMvcTester mvc = MockMvcTester.create(

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Answers {@link SubmitApi#VALUE} and {@link SubmitApi#APPEND} at a learner, so that an application need know only one
@@ -130,7 +129,7 @@ final class SubmissionRelay {
         try {
             byte[] body = request.body().readNBytes(bytesMax + 1);
             requireAtMost(body.length, bytesMax);
-            Bytes key = PostedWrite.read(request, isAppend, body, given, JsonMapper.shared()).key();
+            Bytes key = PostedWrite.read(request, isAppend, body, given).key();
             return ask(request, target, key == null ? null : key.utf8(), new ByteArrayInputStream(body));
         } finally {
             budget.give(bytes);

@@ -3,6 +3,7 @@ package io.synod.service.client.socket;
 import io.synod.answer.ProblemType;
 import io.synod.boot.submit.AppendRequest;
 import io.synod.boot.submit.JsonTrees;
+import io.synod.node.api.JsonSchemas;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.schema.RecordJson;
 import io.synod.protocol.Bytes;
@@ -31,20 +32,19 @@ import tools.jackson.databind.node.ObjectNode;
 final class JsonSubmitFormat implements SubmitFormat {
 
     private static final String FORM = "a frame is {\"number\":1,\"values\":[\"a\",\"b\"]}";
-    private static final int RUN_CHARS = 112;
     private static final String TOO_LARGE = "The value, with its streams and headers and the rest of its append, has"
             + " more bytes than paxos.limits.value-bytes-max allows.";
 
     /** Reads a frame. */
-    static SubmitFrame read(String frame, JsonMapper mapper) throws BadFrameException {
-        try (JsonParser json = mapper.createParser(frame)) {
+    static SubmitFrame read(String frame) throws BadFrameException {
+        try (JsonParser json = JsonMapper.shared().createParser(frame)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 throw new BadFrameException(FORM);
             }
             long number = -1;
             @Nullable List<String> values = null;
             boolean base64 = false;
-            ObjectNode more = mapper.createObjectNode();
+            ObjectNode more = JsonMapper.shared().createObjectNode();
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
                 JsonToken value = json.nextToken();
@@ -114,36 +114,30 @@ final class JsonSubmitFormat implements SubmitFormat {
         return values;
     }
 
-    /** Returns the last members of an outcome, and its closing brace. */
-    private static String membersOf(ProblemException problem) {
-        Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        members.put("problem", problem.type().uri().toString().substring(ProblemType.PREFIX.length()));
-        members.put("detail", problem.getMessage());
-        members.putAll(problem.properties());
-        return RecordJson.text(members).substring(1);
-    }
-
     @Override
     public void send(List<OutcomeRun> runs, RemoteEndpoint.Basic remote) throws IOException {
-        StringBuilder text = new StringBuilder(runs.size() * RUN_CHARS).append("{\"outcomes\":[");
-        for (int i = 0; i < runs.size(); i++) {
-            OutcomeRun run = runs.get(i);
-            text.append(i == 0 ? "{\"number\":" : ",{\"number\":").append(run.number())
-                    .append(",\"count\":").append(run.count());
-            if (run.status() == OutcomeRun.Status.DECIDED) {
-                text.append(",\"instance\":").append(run.instance())
-                        .append(",\"index\":").append(run.index() < 0 ? "null" : String.valueOf(run.index()))
-                        .append(",\"logId\":\"").append(run.log()).append("\"}");
-            } else if (run.problem() != null) {
-                text.append(',').append(membersOf(run.problem()));
-            } else {
-                text.append(",\"problem\":\"").append(run.status().word());
-                if (run.status() == OutcomeRun.Status.TOO_LARGE) {
-                    text.append("\",\"detail\":\"").append(TOO_LARGE);
-                }
-                text.append("\"}");
+        remote.sendText(RecordJson.text(Map.of("outcomes", runs.stream().map(JsonSubmitFormat::outcomeOf).toList())));
+    }
+
+    private static Object outcomeOf(OutcomeRun run) {
+        if (run.status() == OutcomeRun.Status.DECIDED) {
+            return new JsonSchemas.Decided(run.number(), run.count(), run.instance(),
+                    run.index() < 0 ? null : run.index(), run.log().toString());
+        }
+        Map<String, @Nullable Object> members = new LinkedHashMap<>();
+        members.put("number", run.number());
+        members.put("count", run.count());
+        ProblemException problem = run.problem();
+        if (problem != null) {
+            members.put("problem", problem.type().uri().toString().substring(ProblemType.PREFIX.length()));
+            members.put("detail", problem.getMessage());
+            members.putAll(problem.properties());
+        } else {
+            members.put("problem", run.status().word());
+            if (run.status() == OutcomeRun.Status.TOO_LARGE) {
+                members.put("detail", TOO_LARGE);
             }
         }
-        remote.sendText(text.append("]}").toString());
+        return members;
     }
 }

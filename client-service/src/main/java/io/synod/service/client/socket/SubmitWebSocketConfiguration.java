@@ -9,7 +9,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.web.socket.config.annotation.EnableWebSocket;
 import org.springframework.web.socket.config.annotation.WebSocketConfigurer;
 import org.springframework.web.socket.config.annotation.WebSocketHandlerRegistry;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Serves {@link SubmitApi#WEB_SOCKET}. */
 @Configuration(proxyBeanMethods = false)
@@ -17,12 +16,10 @@ import tools.jackson.databind.json.JsonMapper;
 public class SubmitWebSocketConfiguration implements WebSocketConfigurer {
 
     private final Submitters submitters;
-    private final JsonMapper mapper;
     private final ClientSettings settings;
 
-    SubmitWebSocketConfiguration(Submitters submitters, JsonMapper mapper, ClientSettings settings) {
+    SubmitWebSocketConfiguration(Submitters submitters, ClientSettings settings) {
         this.submitters = submitters;
-        this.mapper = mapper;
         this.settings = settings;
     }
 
@@ -34,6 +31,6 @@ public class SubmitWebSocketConfiguration implements WebSocketConfigurer {
     @Override
     public void registerWebSocketHandlers(WebSocketHandlerRegistry registry) {
         Handshakes.register(registry, SubmitApi.WEB_SOCKET,
-                new SubmitWebSocketHandler(submitters, mapper, settings.valueBytesMax()));
+                new SubmitWebSocketHandler(submitters, settings.valueBytesMax()));
     }
 }

@@ -16,7 +16,6 @@ import org.springframework.web.socket.PongMessage;
 import org.springframework.web.socket.TextMessage;
 import org.springframework.web.socket.WebSocketSession;
 import org.springframework.web.socket.handler.AbstractWebSocketHandler;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * {@code /ws/submit}: takes frames of numbered values, as JSON or binary, and sends their outcomes in the same form.
@@ -49,13 +48,11 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
     }
 
     private final Submitters submitters;
-    private final JsonMapper mapper;
     private final int valueBytesMax;
 
     /** @param valueBytesMax the largest value, in bytes */
-    SubmitWebSocketHandler(Submitters submitters, JsonMapper mapper, int valueBytesMax) {
+    SubmitWebSocketHandler(Submitters submitters, int valueBytesMax) {
         this.submitters = submitters;
-        this.mapper = mapper;
         this.valueBytesMax = valueBytesMax;
     }
 
@@ -101,7 +98,7 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
             incoming.text.trimToSize();
         }
         try {
-            incoming.submitter.submit(JsonSubmitFormat.read(text, mapper), JSON);
+            incoming.submitter.submit(JsonSubmitFormat.read(text), JSON);
         } catch (BadFrameException e) {
             incoming.submitter.end(status(CloseStatus.BAD_DATA, e));
         } finally {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
 
 class JsonSubmitFormatTests {
 
@@ -13,7 +12,7 @@ class JsonSubmitFormatTests {
             "{'number':1,'values':['a'],'streams':['s'],'streams':[]}",
             "{'number':1,'append':{'if':[{'stream':'s','unchangedSince':'1:0'}],'if':[]}}"})
     void aMemberThatIsGivenTwiceWithDifferentValuesIsRefused(String frame) {
-        assertThatThrownBy(() -> JsonSubmitFormat.read(frame.replace('\'', '"'), JsonMapper.shared()))
+        assertThatThrownBy(() -> JsonSubmitFormat.read(frame.replace('\'', '"')))
                 .isInstanceOf(BadFrameException.class).hasMessageContaining("is given twice");
     }
 }

@@ -38,7 +38,6 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.test.annotation.DirtiesContext;
-import tools.jackson.databind.json.JsonMapper;
 
 /** The WebSocket that submits, over real connections, to a service whose outcomes the test gives. */
 @SpringBootTest(
@@ -270,7 +269,7 @@ class SubmitWebSocketTests {
         assertThatThrownBy(() -> BinarySubmitFormat.read(Bytes.wrap(frame(1, most + 1, 0).array())))
                 .isInstanceOf(BadFrameException.class).hasMessageContaining("at most 65536 values");
         String json = "{\"number\":1,\"values\":[" + "\"\",".repeat(most) + "\"\"]}";
-        assertThatThrownBy(() -> JsonSubmitFormat.read(json, new JsonMapper()))
+        assertThatThrownBy(() -> JsonSubmitFormat.read(json))
                 .isInstanceOf(BadFrameException.class).hasMessageContaining("at most 65536 values");
     }
 

@@ -26,6 +26,7 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -248,9 +249,8 @@ final class ValueLines extends ValueMaker {
 
     private void writeProblem(ProblemException problem) throws IOException {
         OutputStream to = out();
-        to.write("{\"problem\":".getBytes(StandardCharsets.UTF_8));
-        to.write(RecordJson.bytes(problem.members()));
-        to.write("}\n".getBytes(StandardCharsets.UTF_8));
+        to.write(RecordJson.bytes(Map.of("problem", problem.members())));
+        to.write('\n');
         to.flush();
     }
 }

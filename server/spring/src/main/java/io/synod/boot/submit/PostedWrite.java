@@ -40,9 +40,9 @@ public sealed interface PostedWrite {
      * @param key the request's idempotency key; null if it has none
      * @throws ProblemException if the request is malformed, or goes beyond the caller's rights
      */
-    static PostedWrite read(Request request, boolean isAppend, byte[] body, @Nullable Bytes key, JsonMapper mapper) {
+    static PostedWrite read(Request request, boolean isAppend, byte[] body, @Nullable Bytes key) {
         try {
-            return isAppend ? append(request, body, key, mapper) : value(request, body, key);
+            return isAppend ? append(request, body, key) : value(request, body, key);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(e.getMessage() + ". Nothing is submitted.");
         } catch (JacksonException e) {
@@ -75,9 +75,9 @@ public sealed interface PostedWrite {
         return new Value(labeled, !labels.isEmpty(), key == null ? null : rights.keyFor(key, labeled));
     }
 
-    private static Append append(Request request, byte[] body, @Nullable Bytes key, JsonMapper mapper) {
+    private static Append append(Request request, byte[] body, @Nullable Bytes key) {
         String logInHeader = request.logInHeader();
-        AppendRequest asked = AppendRequest.of(treeOf(body, mapper));
+        AppendRequest asked = AppendRequest.of(treeOf(body));
         LogId log = asked.log().isKnown() || logInHeader == null ? asked.log() : LogId.parse(logInHeader);
         AtomicAppend append = asked.toAppend(key != null);
         Rights rights = request.rights();
@@ -104,8 +104,8 @@ public sealed interface PostedWrite {
         return new Labels(List.of(query.getOrDefault("stream", new String[0])), headers);
     }
 
-    private static JsonNode treeOf(byte[] body, JsonMapper mapper) {
-        try (JsonParser json = mapper.createParser(body)) {
+    private static JsonNode treeOf(byte[] body) {
+        try (JsonParser json = JsonMapper.shared().createParser(body)) {
             json.nextToken();
             JsonNode tree = JsonTrees.read(json);
             if (json.nextToken() != null) {

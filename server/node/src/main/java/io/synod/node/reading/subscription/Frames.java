@@ -1,6 +1,7 @@
 package io.synod.node.reading.subscription;
 
 import io.synod.answer.DeliveredValue;
+import io.synod.answer.OmitsNull;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.reading.BinaryBatch;
 import io.synod.node.reading.ValueMaker;
@@ -52,6 +53,9 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
 
     /** One JSON text frame a value. What is read together is written to the connection together. */
     final class Json extends ValueMaker implements Frames {
+
+        @OmitsNull
+        private record Progress(long next, String logId, @Nullable Boolean complete) {}
 
         private final SubscriberSocket remote;
         private final DeliveredLog log;
@@ -113,8 +117,7 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
 
         @Override
         public void progress(long next) {
-            add("{\"next\":" + next + ",\"logId\":\"" + logId()
-                    + (tellsOfDrop ? "\",\"complete\":false}" : "\"}"));
+            add(RecordJson.text(new Progress(next, logId(), tellsOfDrop ? false : null)));
         }
     }
 
