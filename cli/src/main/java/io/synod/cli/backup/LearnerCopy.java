@@ -31,6 +31,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The copy of its store that a learner makes for one backup, and whose files the learner serves over HTTP. Each copy
@@ -86,12 +88,16 @@ final class LearnerCopy implements AutoCloseable {
         }
     }
 
+    private ObjectNode request() {
+        return JsonNodeFactory.instance.objectNode().put("copy", name);
+    }
+
     /** Another learner would not help, since all learners carry out an erasure at the same time. */
     private JsonCalls.Answer ask(boolean withHoles) throws IOException {
+        String request = (withHoles ? request().put("holes", true) : request()).toString();
         String said = "";
         for (int tries = 1;; tries++) {
-            JsonCalls.Answer answer = rest.post(ENDPOINT,
-                    "{\"copy\":\"" + name + "\"" + (withHoles ? ",\"holes\":true}" : "}"), COPY_MAX);
+            JsonCalls.Answer answer = rest.post(ENDPOINT, request, COPY_MAX);
             if (answer.status() != HttpURLConnection.HTTP_UNAVAILABLE || tries == TRIES_MAX) {
                 return answer;
             }
@@ -244,7 +250,7 @@ final class LearnerCopy implements AutoCloseable {
     public void close() {
         try {
             if (asked) {
-                rest.post(ENDPOINT, "{\"copy\":\"" + name + "\",\"drop\":true}", SILENCE_MAX);
+                rest.post(ENDPOINT, request().put("drop", true).toString(), SILENCE_MAX);
             }
         } catch (IOException _) {
             // The learner drops the copy at a later backup, or when it starts again.

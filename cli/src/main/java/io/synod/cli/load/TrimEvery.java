@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Asks a learner for a trim every so many instances, one at a time, without holding up who reads. */
 final class TrimEvery implements AutoCloseable {
@@ -50,7 +51,8 @@ final class TrimEvery implements AutoCloseable {
     private void ask(long instance) {
         String outcome;
         try {
-            JsonCalls.Answer answer = rest.post("/actuator/trim", "{\"instance\":" + instance + "}", ANSWER_MAX);
+            JsonCalls.Answer answer = rest.post("/actuator/trim",
+                    JsonNodeFactory.instance.objectNode().put("instance", instance).toString(), ANSWER_MAX);
             outcome = answer.isOk() ? "done" : answer.problem();
         } catch (IOException e) {
             if (asking.isShutdown()) {

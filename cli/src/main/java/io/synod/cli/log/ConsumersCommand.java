@@ -98,7 +98,7 @@ public final class ConsumersCommand extends Subcommand {
 
     private void print(JsonCalls.Answer answer, PrintWriter out) {
         if (format == OutputFormat.JSON) {
-            out.println(ControlCharacters.escapeJson(answer.body().toString()));
+            out.println(JsonLines.text(answer.body()));
         } else if (action == Action.LIST) {
             ConsumerPrinter.list(answer.as(ConsumerList.class).shown(), out);
         } else {

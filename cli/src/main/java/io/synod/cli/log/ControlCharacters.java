@@ -5,7 +5,6 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Makes a value one line of text: control characters, which end lines and steer terminals, are written as {@code \n},
@@ -21,8 +20,6 @@ public final class ControlCharacters {
     private static final int FIRST_LEAD = 0xC0;
     /** In UTF-8 the first byte of U+0080 to U+00BF, whose first half are control characters too. */
     private static final int LEAD_OF_CONTROLS = 0xC2;
-
-    private static final Pattern AFTER_SPACE = Pattern.compile("[\\x7F-\\x9F]");
 
     private ControlCharacters() {}
 
@@ -54,11 +51,6 @@ public final class ControlCharacters {
         }
         text.writeBytes(value.slice(kept, value.length() - kept).toByteArray());
         return Bytes.wrap(text.toByteArray());
-    }
-
-    /** Returns the text of a JSON object with those visible that JSON itself need not escape; it means the same. */
-    public static String escapeJson(String json) {
-        return AFTER_SPACE.matcher(json).replaceAll(found -> String.format("\\\\u%04x", (int) found.group().charAt(0)));
     }
 
     /** Cuts a value into slices of about {@link #PIECE_BYTES}, never within a character of UTF-8. */

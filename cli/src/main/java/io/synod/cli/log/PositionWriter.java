@@ -71,7 +71,7 @@ final class PositionWriter {
                 flush();
                 JsonLines.write(json, out);
             } else {
-                writeLine(Bytes.ofUtf8(ControlCharacters.escapeJson(json.toString())));
+                writeLine(Bytes.ofUtf8(JsonLines.text(json)));
             }
         }
     }

@@ -124,6 +124,6 @@ public final class StreamsCommand extends Subcommand {
         if (time != null) {
             line.put("time", time);
         }
-        return Bytes.ofUtf8(ControlCharacters.escapeJson(line.put("logId", log.toString()).toString()));
+        return Bytes.ofUtf8(JsonLines.text(line.put("logId", log.toString())));
     }
 }

@@ -24,6 +24,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code synod trim}: asks the trimmer to have the acceptors drop what the trim quorum of learners holds. */
 @Command(
@@ -69,8 +71,8 @@ public final class TrimCommand extends Subcommand {
     }
 
     private String request() {
-        String named = excluded.isEmpty() ? "" : ",\"exclude\":\"" + joined(excluded) + "\"";
-        return "{\"instance\":" + instance + named + "}";
+        ObjectNode request = JsonNodeFactory.instance.objectNode().put("instance", instance);
+        return (excluded.isEmpty() ? request : request.put("exclude", joined(excluded))).toString();
     }
 
     private static String joined(List<Integer> ids) {

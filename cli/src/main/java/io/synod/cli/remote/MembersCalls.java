@@ -215,7 +215,8 @@ public final class MembersCalls {
     private static boolean handOver(JsonCalls rest, int id) {
         JsonCalls.Answer answer;
         try {
-            answer = rest.post(PATH + "/leader", "{\"leader\":" + id + "}", ANSWER_MAX);
+            answer = rest.post(PATH + "/leader", JsonNodeFactory.instance.objectNode().put("leader", id).toString(),
+                    ANSWER_MAX);
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.UNKNOWN,
                     rest.name() + " did not answer: 'synod members' says who leads", e);

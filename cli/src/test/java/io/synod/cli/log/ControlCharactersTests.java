@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.protocol.Bytes;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 class ControlCharactersTests {
 
@@ -32,7 +33,8 @@ class ControlCharactersTests {
 
     @Test
     void jsonMeansTheSame() {
-        assertThat(ControlCharacters.escapeJson("{\"v\":\"\u009bé\\n\"}")).isEqualTo("{\"v\":\"\\u009bé\\n\"}");
+        assertThat(JsonLines.text(JsonNodeFactory.instance.objectNode().put("v", "\u009bé\n\u007f\u001b/🎭")))
+                .isEqualTo("{\"v\":\"\\u009bé\\n\\u007f\\u001B/🎭\"}");
     }
 
     private static String escape(String text) {

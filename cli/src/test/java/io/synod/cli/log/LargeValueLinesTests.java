@@ -1,10 +1,12 @@
 package io.synod.cli.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.protocol.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Random;
@@ -24,6 +26,25 @@ class LargeValueLinesTests {
     }
 
     @Test
+    void surrogatePairsAndEscapesSurviveEveryBoundaryOfABuffer() throws IOException {
+        String text = "🎭\u0085x\u001b".repeat(ControlCharacters.PIECE_BYTES) + "🎭é\\".repeat(9_001);
+        requireSameLines(Bytes.ofUtf8(text), line().put("value", text));
+    }
+
+    @Test
+    void aFailureOfTheOutputReachesTheCallerAsItIs() {
+        IOException full = new IOException("No space left on device");
+        OutputStream failing = new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                throw full;
+            }
+        };
+        ObjectNode line = JsonLines.putValue(line(), Bytes.ofUtf8("x".repeat(100_000)));
+        assertThatThrownBy(() -> JsonLines.write(line, failing)).isSameAs(full);
+    }
+
+    @Test
     void otherBytesAreOneTextOfBase64() throws IOException {
         byte[] bytes = new byte[100_001];
         new Random(1).nextBytes(bytes);
@@ -38,7 +59,8 @@ class LargeValueLinesTests {
     private static void requireSameLines(Bytes value, ObjectNode whole) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         JsonLines.write(JsonLines.putValue(line(), value), out);
-        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo(ControlCharacters.escapeJson(whole + "\n"));
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .isEqualTo(whole.toString().replace("\u0085", "\\u0085") + "\n");
 
         out.reset();
         PositionWriter lines = new PositionWriter(out);

@@ -1,8 +1,12 @@
 package io.synod.cli.load.generator;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Locale;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * How a load went.
@@ -126,32 +130,25 @@ public record LoadReport(
 
     /** One JSON object on one line. */
     public String toJson() {
-        return String.format(
-                Locale.ROOT,
-                "{\"valuesPerSecond\":%.1f,\"mbps\":%.3f,\"latencyMicros\":{\"min\":%.1f,\"mean\":%.1f,\"p50\":%.1f,"
-                        + "\"p99\":%.1f,\"p999\":%.1f,\"max\":%.1f},\"delivered\":%d,\"duplicates\":%d,\"lost\":%d,"
-                        + "\"refused\":%d,\"resent\":%d,\"seconds\":%.3f,\"valueBytes\":%d%s}",
-                valuesPerSecond(),
-                mbps(),
-                micros(min()),
-                latencyNanos.getMean() / 1e3,
-                micros(latencyNanos.getValueAtPercentile(50)),
-                micros(latencyNanos.getValueAtPercentile(99)),
-                micros(latencyNanos.getValueAtPercentile(99.9)),
-                micros(latencyNanos.getMaxValue()),
-                delivered,
-                duplicates,
-                lost,
-                refused,
-                resent,
-                seconds,
-                valueBytes,
-                offer == null ? "" : toFields(offer));
+        ObjectNode json = JsonNodeFactory.instance.objectNode()
+                .put("valuesPerSecond", rounded(valuesPerSecond(), 1)).put("mbps", rounded(mbps(), 3));
+        json.putObject("latencyMicros").put("min", rounded(micros(min()), 1))
+                .put("mean", rounded(latencyNanos.getMean() / 1e3, 1))
+                .put("p50", rounded(micros(latencyNanos.getValueAtPercentile(50)), 1))
+                .put("p99", rounded(micros(latencyNanos.getValueAtPercentile(99)), 1))
+                .put("p999", rounded(micros(latencyNanos.getValueAtPercentile(99.9)), 1))
+                .put("max", rounded(micros(latencyNanos.getMaxValue()), 1));
+        json.put("delivered", delivered).put("duplicates", duplicates).put("lost", lost).put("refused", refused)
+                .put("resent", resent).put("seconds", rounded(seconds, 3)).put("valueBytes", valueBytes);
+        if (offer != null) {
+            json.put("offeredPerSecond", offer.perSecond).put("keptUp", keptUp(offer)).put("late", offer.late)
+                    .put("unsent", offer.unsent);
+        }
+        return json.toString();
     }
 
-    private String toFields(Offer of) {
-        return String.format(Locale.ROOT, ",\"offeredPerSecond\":%d,\"keptUp\":%b,\"late\":%d,\"unsent\":%d",
-                of.perSecond, keptUp(of), of.late, of.unsent);
+    private static BigDecimal rounded(double number, int decimals) {
+        return BigDecimal.valueOf(number).setScale(decimals, RoundingMode.HALF_UP);
     }
 
     private long min() {

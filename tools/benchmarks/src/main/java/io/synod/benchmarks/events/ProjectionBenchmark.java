@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code tools/benchmarks/run projection}. */
 @Command(name = "projection", description = {
@@ -104,8 +105,9 @@ public final class ProjectionBenchmark extends ClusterBenchmark {
 
     private static CompletableFuture<Position> book(Log<String> log, int seat) {
         String show = SalesTable.showOf(seat);
-        return log.append(Append.of("{\"type\":\"Booked\",\"show\":\"" + show + "\",\"seat\":" + seat
-                + ",\"guest\":\"ann\",\"cents\":" + seat + "}").to("seat/" + show + "/" + seat, "guest/ann"));
+        String event = JsonNodeFactory.instance.objectNode().put("type", "Booked").put("show", show).put("seat", seat)
+                .put("guest", "ann").put("cents", seat).toString();
+        return log.append(Append.of(event).to("seat/" + show + "/" + seat, "guest/ann"));
     }
 
     private void measureRebuilds(Log<String> log, SalesTable table) throws IOException, InterruptedException {

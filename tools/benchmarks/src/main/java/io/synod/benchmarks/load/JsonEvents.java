@@ -1,10 +1,13 @@
 package io.synod.benchmarks.load;
 
-import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Generates the events of a shop as JSON. Keys and words recur as they do in real events, while ids, times and amounts
@@ -24,10 +27,12 @@ public final class JsonEvents {
             + " chair table shirt cable mug shelf towel knife case desk boot clock frame pan brush set pack mini pro")
             .split(" ", -1);
     private static final int ITEM_BYTES_MAX = 90;
-    private static final String BEFORE_TRACE = ",\"trace\":\"";
+    /** The size of the last member without its digits, and of the closing brace. */
+    private static final int END_BYTES = 12;
+    private static final JsonFactory JSON = new JsonFactory();
 
     private final SplittableRandom random;
-    private final StringBuilder text = new StringBuilder();
+    private final ByteArrayOutputStream event = new ByteArrayOutputStream();
     private long millis = 1_750_000_000_000L;
     private long second;
     private String secondText = "";
@@ -46,63 +51,61 @@ public final class JsonEvents {
         if (bytes < BYTES_MIN) {
             throw new IllegalArgumentException("A JSON event has at least " + BYTES_MIN + " bytes, not " + bytes);
         }
-        text.setLength(0);
-        text.append("{\"id\":\"").append(new UUID(random.nextLong(), random.nextLong()));
-        text.append("\",\"type\":\"").append(oneOf(TYPES)).append("\",\"at\":\"");
-        time();
-        text.append("\",\"customer\":\"");
-        name(2);
-        text.append(' ');
-        name(3);
-        text.append("\",\"amount\":");
-        amount(2_000);
-        text.append(",\"currency\":\"").append(oneOf(CURRENCIES)).append('"');
-        items(bytes - BEFORE_TRACE.length() - 2);
-        text.append(BEFORE_TRACE);
-        // Random digits fill the rest, because blanks would flatter a compressor.
-        byte[] event = Arrays.copyOf(text.toString().getBytes(StandardCharsets.ISO_8859_1), bytes);
-        for (int at = text.length(); at < bytes - 2; at++) {
-            event[at] = (byte) "0123456789abcdef".charAt(random.nextInt(16));
+        event.reset();
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), event)) {
+            json.writeStartObject().writeStringProperty("id", new UUID(random.nextLong(), random.nextLong()).toString())
+                    .writeStringProperty("type", oneOf(TYPES)).writeStringProperty("at", time())
+                    .writeStringProperty("customer", name(2) + ' ' + name(3))
+                    .writeNumberProperty("amount", amount(2_000)).writeStringProperty("currency", oneOf(CURRENCIES));
+            items(json, bytes - END_BYTES);
+            // Random digits fill the rest, because blanks would flatter a compressor.
+            char[] trace = new char[bytes - END_BYTES - written(json)];
+            for (int at = 0; at < trace.length; at++) {
+                trace[at] = Character.forDigit(random.nextInt(16), 16);
+            }
+            json.writeName("trace").writeString(trace, 0, trace.length).writeEndObject();
         }
-        event[bytes - 2] = '"';
-        event[bytes - 1] = '}';
-        return event;
+        return event.toByteArray();
     }
 
-    private void items(int end) {
-        boolean any = false;
-        while (text.length() + ITEM_BYTES_MAX <= end) {
-            text.append(any ? "," : ",\"items\":[").append("{\"sku\":").append(random.nextInt(10_000_000, 100_000_000));
-            text.append(",\"name\":\"").append(oneOf(WORDS)).append(' ').append(oneOf(WORDS));
-            text.append("\",\"quantity\":").append(random.nextInt(1, 6)).append(",\"price\":");
-            amount(300);
-            text.append('}');
-            any = true;
+    private void items(JsonGenerator json, int end) {
+        if (written(json) + ITEM_BYTES_MAX > end) {
+            return;
         }
-        if (any) {
-            text.append(']');
-        }
+        json.writeArrayPropertyStart("items");
+        do {
+            json.writeStartObject().writeNumberProperty("sku", random.nextInt(10_000_000, 100_000_000))
+                    .writeStringProperty("name", oneOf(WORDS) + ' ' + oneOf(WORDS))
+                    .writeNumberProperty("quantity", random.nextInt(1, 6)).writeNumberProperty("price", amount(300))
+                    .writeEndObject();
+        } while (written(json) + ITEM_BYTES_MAX <= end);
+        json.writeEndArray();
     }
 
-    private void time() {
+    private int written(JsonGenerator json) {
+        return event.size() + json.streamWriteOutputBuffered();
+    }
+
+    private String time() {
         millis += random.nextInt(40);
         if (millis / 1_000 != second) {
             second = millis / 1_000;
             secondText = Instant.ofEpochSecond(second).toString().replace('Z', '.');
         }
-        text.append(secondText).append(millis / 100 % 10).append(millis / 10 % 10).append(millis % 10).append('Z');
+        return secondText + (millis / 100 % 10) + (millis / 10 % 10) + (millis % 10) + 'Z';
     }
 
-    private void name(int syllables) {
-        int first = text.length();
+    private String name(int syllables) {
+        StringBuilder name = new StringBuilder();
         for (int i = 0; i < syllables; i++) {
-            text.append(oneOf(SYLLABLES));
+            name.append(oneOf(SYLLABLES));
         }
-        text.setCharAt(first, Character.toUpperCase(text.charAt(first)));
+        name.setCharAt(0, Character.toUpperCase(name.charAt(0)));
+        return name.toString();
     }
 
-    private void amount(int below) {
-        text.append(random.nextInt(below)).append('.').append(random.nextInt(10)).append(random.nextInt(10));
+    private BigDecimal amount(int below) {
+        return BigDecimal.valueOf(100L * random.nextInt(below) + 10L * random.nextInt(10) + random.nextInt(10), 2);
     }
 
     private String oneOf(String[] choices) {

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code tools/benchmarks/run erasure}. */
 @Command(name = "erasure", description = {
@@ -114,7 +115,8 @@ public final class ErasureBenchmark extends TestbedBenchmark {
 
     private static void erase(JsonCalls rest, String stream) throws IOException, InterruptedException {
         long endNanos = System.nanoTime() + ERASURE_MAX.toNanos();
-        JsonNode erasure = body(rest.post("/api/erasures", "{\"stream\":\"" + stream + "\"}", ANSWER_MAX));
+        JsonNode erasure = body(rest.post("/api/erasures",
+                JsonNodeFactory.instance.objectNode().put("stream", stream).toString(), ANSWER_MAX));
         while (!erasure.path("complete").asBoolean(false)) {
             if (System.nanoTime() - endNanos > 0) {
                 throw new IOException("the erasure is not complete in time: " + erasure);
