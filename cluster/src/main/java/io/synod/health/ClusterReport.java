@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterReport(List<ServiceReport> services, Quorums quorums) {
 
-    /** A learner that has just started, or is of an earlier version, cannot tell its lag in seconds. */
+    /** A learner that has just started cannot tell its lag in seconds. */
     private static final int LAG_INSTANCES_MAX = 2_000;
 
     /** Returns the members that host the given role. */

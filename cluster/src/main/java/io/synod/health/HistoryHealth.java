@@ -24,8 +24,8 @@ public final class HistoryHealth {
     private final Map<String, Holding> holdings = new LinkedHashMap<>();
     /** The learners that do not answer or have stopped. */
     private final List<String> silent = new ArrayList<>();
-    /** The learners of an earlier version, which do not say what they hold. */
-    private final List<String> older = new ArrayList<>();
+    /** The learners whose answer has no holding that can be read. */
+    private final List<String> uncounted = new ArrayList<>();
     private final List<ServiceReport> learners;
     private final Census census;
 
@@ -36,12 +36,12 @@ public final class HistoryHealth {
             if (learner.absence() != null || learner.hasStopped()) {
                 silent.add(learner.name());
             } else if (holding == null) {
-                older.add(learner.name());
+                uncounted.add(learner.name());
             } else {
                 holdings.put(learner.name(), holding);
             }
         }
-        census = new Census(List.copyOf(holdings.values()), silent.size(), older.size(),
+        census = new Census(List.copyOf(holdings.values()), silent.size(), uncounted.size(),
                 learners.stream().map(learner -> InstanceRanges.parse(learner.view().text("/history/returning")))
                         .reduce(InstanceRanges.NONE, InstanceRanges::union));
     }
@@ -50,7 +50,7 @@ public final class HistoryHealth {
         try {
             return HoldingLines.read(
                     IntStream.iterate(0, i -> i + 1).mapToObj(i -> view.text("/history/holding/" + i)).iterator());
-        } catch (IllegalArgumentException | NoSuchElementException ofAnotherVersion) {
+        } catch (IllegalArgumentException | NoSuchElementException unreadable) {
             return null;
         }
     }
@@ -128,7 +128,7 @@ public final class HistoryHealth {
         if (!unavailable().isEmpty()) {
             return "No copy of " + unavailable().inWords() + " is within reach. Healing waits for "
                     + Stream.concat(silent.stream().map(name -> name + " to come back"),
-                            older.stream().map(name -> name + " to be upgraded"))
+                            uncounted.stream().map(name -> name + " to say what it holds"))
                             .collect(Collectors.joining(", or for "))
                     + ".";
         }
@@ -154,7 +154,7 @@ public final class HistoryHealth {
     /** Returns the copies of the least protected range; null if no counted disk has an instance. */
     public @Nullable HistoryCopies copies() {
         Census.Copies least = census.leastProtected();
-        return least == null ? null : new HistoryCopies(least.copies(), least.wanted(), older.size(),
+        return least == null ? null : new HistoryCopies(least.copies(), least.wanted(), uncounted.size(),
                 least.range().first(), least.range().last());
     }
 
@@ -164,7 +164,8 @@ public final class HistoryHealth {
         return least == null ? ""
                 : "Copies of the least protected range: " + least.copies() + " of " + least.wanted() + " ("
                         + InstanceRanges.of(least.range()).inWords() + ")"
-                        + (older.isEmpty() ? "" : "; of an earlier version, and not counted: ")
-                        + String.join(", ", older) + (givenUp().isEmpty() ? "" : "; given up: " + givenUp().inWords());
+                        + (uncounted.isEmpty() ? "" : "; not counted, for lack of a holding: ")
+                        + String.join(", ", uncounted)
+                        + (givenUp().isEmpty() ? "" : "; given up: " + givenUp().inWords());
     }
 }

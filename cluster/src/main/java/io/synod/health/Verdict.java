@@ -192,13 +192,8 @@ public record Verdict(Level level, String title, String text) {
                     + " writes: add space, or set a limit by 'synod retention set'.");
         }
         RetentionLimits decided = now.clusterRetention();
-        if (decided != null) {
-            return now.anyLearnerKeeps(decided) ? null : new Verdict(Level.WARN, "Retention differs.",
-                    "No learner holds all that the cluster is to keep (" + decided + "); see 'synod retention'.");
-        }
-        String retention = now.differingRetention();
-        return retention.isEmpty() ? null : new Verdict(Level.WARN, "Retention differs.", retention
-                + ". If that is not intended, restart the learners with the same paxos.learner.retention.");
+        return decided == null || now.anyLearnerKeeps(decided) ? null : new Verdict(Level.WARN, "Retention differs.",
+                "No learner holds all that the cluster is to keep (" + decided + "); see 'synod retention'.");
     }
 
     private static Verdict ofLearners(ClusterReport now, String title, List<ServiceReport> late,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param holdings what the members that have answered hold, one for each
  * @param silent how many members do not answer, and are taken to have a disk. Their copies are missing
- * @param unknown how many further members may hold anything, such as those of version 0.5.0. They count neither way
+ * @param unknown how many further members may hold anything, such as those not yet asked. They count neither way
  * @param returning what members are reading back into stores that they rebuild. It is not lost, but is no copy yet
  */
 @Deterministic

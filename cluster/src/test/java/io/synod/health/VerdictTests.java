@@ -139,19 +139,6 @@ class VerdictTests {
     }
 
     @Test
-    void learnersWhoseRetentionDiffersAreNamedWithTheLimitsThatDiffer() {
-        set("learner-2", "state", "CURRENT");
-        for (String learner : List.of("learner-0", "learner-1", "learner-2")) {
-            setLog(learner, "usedBytes", 1);
-            setLog(learner, "retentionBytes", 2L << 30);
-        }
-        expect(GOOD, HEALTHY, true, true);
-        setLog("learner-1", "retentionAgeMillis", 7 * 86_400_000L);
-        expect(WARN, "Retention differs. learner-0, learner-2 have age=unlimited; learner-1 has age=7d. If that is not"
-                + " intended, restart the learners with the same paxos.learner.retention.", true, true);
-    }
-
-    @Test
     void e5AnIncompleteErasureIsNamedAsTheBestInformedLearnerSeesItAndIsNoProblem() {
         set("learner-0", "erasure/instance", 50);
         expect(GOOD, HEALTHY, true, true);

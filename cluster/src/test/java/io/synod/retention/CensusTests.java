@@ -64,7 +64,7 @@ class CensusTests {
     }
 
     @Test
-    void aSilentMemberIsMissedAndOneOfAnEarlierVersionIsNot() {
+    void aSilentMemberIsMissedAndAnUnknownOneIsNot() {
         assertThat(new Census(List.of(from(1)), 1, 0).shortfall()).isEqualTo(new Copies(new Range(1, 100), 1, 2));
         assertThat(new Census(List.of(from(1)), 0, 1).shortfall()).isNull();
     }

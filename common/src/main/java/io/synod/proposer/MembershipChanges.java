@@ -99,16 +99,8 @@ record MembershipChanges(int self, ProposerRules rules, Election election, Known
         if (refusal != null && rules.checksAllRoles()) {
             throw refusal;
         }
-        for (Member acceptor : view.members().acceptors()) {
-            // Also check the acceptors that leave. Their votes still count in the instances before the change, until
-            // those instances are trimmed.
-            if (!election.isSilent(acceptor.id(), nowNanos)) {
-                requireNoEarlierRejoin(acceptor);
-            }
-        }
         int ready = 0;
         for (Member acceptor : next.acceptors()) {
-            requireNoEarlierRejoin(acceptor);
             ready += isReady(acceptor, view.members(), nowNanos) ? 1 : 0;
         }
         int needed = Math.max(next.quorums().phase1(), next.quorums().phase2());
@@ -149,22 +141,6 @@ record MembershipChanges(int self, ProposerRules rules, Election election, Known
         return present.number() > 0 && present.level() < Levels.FLOOR && checks.hearsLearnerWithDisk(present, nowNanos)
                 ? new MembershipChange(List.of(), List.of(), null, null, Levels.FLOOR)
                 : null;
-    }
-
-    /**
-     * Refuses a change while an acceptor is in the middle of a rejoin that an earlier version of Synod began. Earlier
-     * versions rejoin by a different protocol. If the members changed meanwhile, a leader running an earlier version
-     * would complete the rejoin among the wrong members, and so fork the log. An old-style rejoin is recognized by the
-     * acceptor's storage id, whose generation is above 1.
-     */
-    private void requireNoEarlierRejoin(Member acceptor) throws MembershipChange.RefusedException {
-        AcceptorBeacon beacon = election.beaconOf(acceptor.id());
-        if (beacon != null && beacon.storageId().generation() > 1
-                && (beacon.status() == AcceptorBeacon.Status.REJOINING || !beacon.logId().isKnown())) {
-            throw new MembershipChange.RefusedException("acceptor " + acceptor.id()
-                    + " is in the middle of a rejoin of an earlier version: restart it with this one;"
-                    + " or stop it, empty its directory, and remove it");
-        }
     }
 
     /**

@@ -104,22 +104,6 @@ class MembershipChangesTests {
     }
 
     @Test
-    void nothingIsProposedWhileAnEarlierBuildRejoinsButItsRemovalOnceItIsStopped() throws Exception {
-        hear(1, new StorageId(2, 500), LOG, Status.REJOINING, PROMISED);
-        assertThat(changes.rejoins(view.members(), NOW)).isNull();
-        assertThatThrownBy(() -> check(remove(0)))
-                .hasMessageContaining("acceptor 1 is in the middle of a rejoin of an earlier version");
-        assertThatThrownBy(() -> check(remove(1))).hasMessageContaining("or stop it, empty its directory");
-
-        long later = NOW + 10 * ProposerSettings.Timing.DEFAULT.leaderTimeoutNanos();
-        for (int acceptor : List.of(0, 2)) {
-            election.onBeacon(acceptor, 1, new AcceptorBeacon(store(acceptor), LOG, Status.VOTING, PROMISED,
-                    Ballot.NONE, 0, 0, 0, 0, 0, false), later);
-        }
-        assertThat(changes.check(remove(1), view, MembershipChangesTests::store, later).acceptors()).hasSize(2);
-    }
-
-    @Test
     void aMemberThatIsDownKeepsTheLatestStoreThatPromisesHaveNamed() throws Exception {
         long later = NOW + 10 * ProposerSettings.Timing.DEFAULT.leaderTimeoutNanos();
         for (int acceptor = 0; acceptor < 2; acceptor++) {

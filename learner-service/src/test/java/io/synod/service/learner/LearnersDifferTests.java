@@ -99,7 +99,7 @@ class LearnersDifferTests {
                 .contains("OUT_OF_SERVICE", "delivers no more (hash differs)", "no majority of learners agrees"));
         assertThat(get(service, "/peer/log?from=1").statusCode()).isEqualTo(503);
         assertThat(get(service, "/api/position").body()).contains("problem:stopped", "this learner delivers no more: ");
-        assertThat(get(service, "/peer/snapshot").body()).contains("its log may be wrong");
+        assertThat(get(service, "/peer/snapshot?instance=1").body()).contains("its log may be wrong");
     }
 
     @Test

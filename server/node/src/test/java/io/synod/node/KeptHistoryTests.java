@@ -194,9 +194,8 @@ class KeptHistoryTests {
     }
 
     @Test
-    void k6ANewLearnerBeginsWhereAPeerOfTheLastReleaseBegins() throws Exception {
+    void k6ANewLearnerBeginsWhereThePolicyHasCutItsPeer() throws Exception {
         try (InProcessCluster cluster = cluster(2)) {
-            cluster.refuse("/peer/holding", 404);
             cluster.submit(VALUES_OF_A_SNAPSHOT);
             trimAll(cluster, FIRST);
             cluster.node(FIRST).learner().calls().retention().set(RetentionLimits.parse("test", "instances=1000"),

@@ -169,27 +169,19 @@ class KeptRetentionTests {
     }
 
     @Test
-    void belowLevel5AWipedLearnerTakesTheHigherLimitsOfAPeerThatAnswersLateAndKeepsThem() throws Exception {
+    void aWipedLearnerOfAnOldLogAppliesNoLimitThatOnlyItsConfigurationHas() throws Exception {
         try (InProcessCluster cluster = cluster("cluster.forming-level=4")) {
             cluster.submit(1);
             assertThat(cluster.read(FIRST)).hasSize(1);
-            assertThatThrownBy(() -> calls(cluster, FIRST).set(RetentionLimits.FORMER_DEFAULTS, true))
-                    .hasMessageContaining("synod upgrade");
             cluster.stop(FIRST);
             cluster.stop(SECOND);
             cluster.wipe(SECOND);
 
             cluster.start(SECOND, "learner.retention.bytes=20MB", "learner.retention.age=1d");
             assertThat(cluster.read(SECOND)).hasSize(1);
+            until(() -> reported(cluster, SECOND).equals(UNLIMITED));
             restart(cluster, SECOND, "learner.retention.bytes=20MB");
-            cluster.start(FIRST);
-
-            String inherited = "age=unlimited,bytes=20MB,instances=unlimited";
-            until(() -> reported(cluster, SECOND).equals(inherited));
-            awaitSettled(SECOND);
-            cluster.stop(FIRST);
-            restart(cluster, SECOND);
-            assertThat(reported(cluster, SECOND)).isEqualTo(inherited);
+            assertThat(reported(cluster, SECOND)).isEqualTo(UNLIMITED);
         }
     }
 
@@ -239,8 +231,7 @@ class KeptRetentionTests {
 
     @Test
     void aRestoreRaisesALimitToTheBackupsAndLowersNone() throws Exception {
-        try (InProcessCluster cluster =
-                cluster("cluster.forming-level=4", "learner.retention.age=1d", "learner.retention.bytes=1GB")) {
+        try (InProcessCluster cluster = cluster("learner.retention.age=1d", "learner.retention.bytes=1GB")) {
             cluster.submit(1);
             awaitSettled(FIRST);
             awaitSettled(SECOND);

@@ -2,7 +2,6 @@ package io.synod.node.api;
 
 import static io.synod.node.http.Call.Content.bytes;
 import static io.synod.node.http.Parameter.In.QUERY;
-import static io.synod.node.http.Parameter.flag;
 import static io.synod.node.http.Parameter.integer;
 import static io.synod.node.http.Parameter.number;
 import static io.synod.node.http.Parameter.text;
@@ -41,16 +40,14 @@ final class PeerApi {
                     .parameter(number(QUERY, "from", "The first instance").required())
                     .handledBy(served -> request -> server(served).log(request.number("from"), request.exchange())),
             call("GET", "/peer/snapshot", "transferSnapshot", "The log's state at an instance").sealed()
-                    .parameter(number(QUERY, "instance", "The instance; by default the learner chooses"))
+                    .parameter(number(QUERY, "instance", "The instance of the snapshot").required())
                     .parameter(integer(QUERY, "offset", "How many bytes to skip"))
                     .handledBy(served -> request -> server(served).snapshot(request.number("instance"),
                             Objects.requireNonNullElse(request.integer("offset"), 0), request.exchange())),
             call("GET", "/peer/snapshots", "listSnapshots", "The instances that have a snapshot").sealed()
                     .handledBy(served -> request -> server(served).snapshots(request.exchange())),
             call("GET", "/peer/checkpoints", "listNewestCheckpoints", "The newest checkpoint of each name").sealed()
-                    .parameter(flag(QUERY, "times", "Also list their times, and the deletions"))
-                    .handledBy(served -> request -> server(served).checkpoints(request.flag("times"),
-                            request.exchange())),
+                    .handledBy(served -> request -> server(served).checkpoints(request.exchange())),
             call("GET", "/peer/checkpoint", "transferCheckpoint", "An application's bytes of a checkpoint").sealed()
                     .parameter(number(QUERY, "instance", "The instance of the checkpoint").required())
                     .parameter(text(QUERY, "name", "The name of the checkpoint"))
@@ -61,8 +58,6 @@ final class PeerApi {
                     .parameter(number(QUERY, "after", "The instance of the checkpoint").required())
                     .handledBy(served -> request -> server(served).tail(request.text("name"), request.number("after"),
                             request.exchange())),
-            call("GET", "/peer/retention", "readRetention", "The limits that a new learner may take").sealed()
-                    .handledBy(served -> request -> server(served).retention(request.exchange())),
             call("GET", "/peer/stored", "readStored", "The instance up to which the log is on the disk").sealed()
                     .handledBy(served -> request -> server(served).stored(served.learner().held().holding(),
                             request.exchange())),
@@ -100,7 +95,7 @@ final class PeerApi {
                                     .getBytes(StandardCharsets.UTF_8))),
             call("GET", "/peer/state", "transferState", "The log's state at the last delivered instance")
                     .handledBy(served -> held(served, request -> served.learner().calls().states().newest())),
-            call("GET", "/peer/object", "readObjectHistory", "The past of a replicated object; empty below level 4")
+            call("GET", "/peer/object", "readObjectHistory", "The past of a replicated object")
                     .limitedBy(request -> request.rights().requireObject(Access.READ, request.text("name")))
                     .parameter(text(QUERY, "name", "The name of the object").required())
                     .handledBy(served -> request -> {

@@ -153,7 +153,7 @@ public final class ChannelExchange implements Exchange {
         return false;
     }
 
-    /** A library since 0.5.0 moves at once for this type, and for the status 503 it tries until its deadline. */
+    /** A library moves at once for this type, and for the status 503 it tries until its deadline. */
     @Override
     public ProblemException sendElsewhere(ProblemException refusal) {
         return refusal.type() != ProblemType.UNAVAILABLE ? refusal

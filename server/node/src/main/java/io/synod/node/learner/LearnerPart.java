@@ -27,7 +27,6 @@ import io.synod.node.learner.repair.Maintenance;
 import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.repair.MissingErasures;
 import io.synod.node.learner.repair.MissingFailures;
-import io.synod.node.learner.repair.MissingLimits;
 import io.synod.node.learner.repair.MissingOrigins;
 import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.learner.repair.Repairer;
@@ -184,8 +183,6 @@ public final class LearnerPart implements RolePart {
                 : new SkipGuard(new StoreKeeper(onDisk, store.stored() == 0, configuration.skipThrough())));
         StoreInspection inspection = null;
         if (onDisk != null) {
-            repairer.add(
-                    new MissingLimits(onDisk, log, peers, host::hasRetentionInLog, () -> host.isAdded(configuration)));
             inspection = repairs.heal(onDisk, Objects.requireNonNull(checkpoints), peers, catchUp, fetcher);
         }
         repairer.add(new MissingFailures(log, peers, failures::takeDemand, failures::keep));

@@ -1,8 +1,6 @@
 package io.synod.node.learner;
 
-import io.synod.cluster.RetentionLimits;
 import io.synod.learner.Learner;
-import io.synod.learner.state.LogState;
 import io.synod.node.learner.call.CheckpointCalls;
 import io.synod.node.learner.call.ClaimNumbers;
 import io.synod.node.learner.call.ConsumerCalls;
@@ -27,7 +25,6 @@ import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.peer.PeerServer;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.LearnerStore;
-import io.synod.node.problem.ProblemException;
 import io.synod.retention.Retention;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.thread.Scheduler;
@@ -70,22 +67,6 @@ public record ServedCalls(ReadIndexes readIndexes, Relays relays, KeyLookup keys
                 new MarkKeeper(log, appends, scheduler), new CheckpointCalls(log, store, opened.checkpoints()),
                 new LogStates(role, loop, log, store, opened.checkpoints()),
                 new PeerServer(log, store, opened.checkpoints(), peers.seals(), peers.membership(),
-                        () -> retentionToPassOn(host, onDisk, consumers), settings.skipThrough().getAsLong()));
-    }
-
-    /**
-     * The learners that found a cluster take nothing from each other, since their configurations may differ on purpose.
-     * A cluster counts as founded once it has a value or has changed its members.
-     */
-    private static RetentionLimits retentionToPassOn(LearnerHost host, @Nullable KeptRetention onDisk,
-            Consumers consumers) {
-        try {
-            return onDisk != null && (host.memberships().get().number() > 1 || consumers.ask(LogState::values) > 0)
-                    ? RetentionLimits.of(onDisk.view().kept().toLimits())
-                    : RetentionLimits.NONE;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw ProblemException.unavailable("the node is about to end");
-        }
+                        settings.skipThrough().getAsLong()));
     }
 }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class NewLogNote {
 
     private static final String FILE = "new-log.properties";
-    /** The first line is a comment with the checksum of the other lines. Version 0.3.0 neither writes nor reads it. */
+    /** The first line is a comment with the checksum of the other lines. A note of version 0.3.0 has none. */
     private static final String CHECKSUM = "# checksum ";
     private static final String SUPERSEDES_CONTINUES = "supersedes.continues";
     private static final String SUPERSEDES_MEMBERS = "supersedes.members";

@@ -48,7 +48,7 @@ public record LeavingLearners(Survey survey, boolean presumesDisks) {
     Finding judge(Membership present, Membership next, long trimmed) throws InterruptedException {
         Map<NodeId, Holding> holdings = survey.ask(present, next);
         if (holdings.isEmpty()) {
-            // Earlier versions needed no way from a proposer to the learners' HTTP ports.
+            // A deployment may have no way from a proposer to the learners' HTTP ports.
             String warning = "no learner has told the leader what it holds, so keep the data of " + of(present, next)
                     + " until 'synod retention' shows that another learner begins as early. To ask, a proposer needs"
                     + " the learners' paxos.security.http-token-file and paxos.learner.peers";

@@ -51,10 +51,9 @@ final class PeerAnswer implements PeerExchange {
                 case LOG_PATH -> server.log(number("from"), this);
                 case "/peer/snapshot" -> server.snapshot(number("instance"), (int) number("offset"), this);
                 case "/peer/snapshots" -> server.snapshots(this);
-                case "/peer/checkpoints" -> server.checkpoints(query.containsKey("times"), this);
+                case "/peer/checkpoints" -> server.checkpoints(this);
                 case "/peer/checkpoint" -> server.checkpoint(number("instance"), query.getOrDefault("name", ""), this);
                 case "/peer/tail" -> server.tail(query.getOrDefault("name", ""), number("after"), this);
-                case "/peer/retention" -> server.retention(this);
                 case "/peer/stored" -> server.stored(learner.held().holding(), this);
                 case "/peer/records" -> server.records(number("first"), number("last"), number("bytes"), this);
                 case "/peer/holding" -> server.holding(learner.repairs().holdings().answer(), this);

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a learner's data as files on which a learner of a new cluster can start. Each caller makes up a name for its
- * copy. Earlier builds of the command line name no copy: they share one copy and get no checksums, and a large copy is
- * not checked for them. Thread-safe.
+ * copy. Callers that name no copy share one copy and get no checksums, and a large copy is not checked for them.
+ * Thread-safe.
  */
 public final class Backups {
 

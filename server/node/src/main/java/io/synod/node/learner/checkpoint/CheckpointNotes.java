@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Notes which checkpoints of applications are copies that Synod has made, and which were deleted (rule O6). The file
- * lies beside the checkpoints' directory, so version 0.4.0 ignores it, and a restore keeps the deletions. Immutable.
+ * lies beside the checkpoints' directory, so a restore keeps the deletions. Immutable.
  */
 public final class CheckpointNotes {
 

@@ -145,7 +145,7 @@ public final class CheckpointStore {
 
     /**
      * Returns whether new checkpoints of a name hold the log's state (rule O7). That state may have a million times the
-     * size of an object, but version 0.5.0 needs it in every checkpoint.
+     * size of an object, but the lower protocol levels need it in every checkpoint.
      */
     public boolean needsState(String name) {
         return level.getAsInt() < Levels.BARE_CHECKPOINTS || !ObjectLayout.isCheckpointOfObject(name);

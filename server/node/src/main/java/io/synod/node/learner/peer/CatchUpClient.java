@@ -19,9 +19,7 @@ import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +34,6 @@ public final class CatchUpClient {
     /** Only this client's task uses the machine. */
     private final CatchUp catchUp;
     private final boolean isDurable;
-    /** The peers whose last answer was that the log is gone. */
-    private final Set<String> gone = new HashSet<>();
     private final Learner learner;
     private final Loop loop;
     private final PeerCalls calls;
@@ -168,7 +164,6 @@ public final class CatchUpClient {
     }
 
     private void takeLog(String peer, long from, long known) throws InterruptedException {
-        gone.remove(peer);
         try {
             long count = calls.at(peer).log(from, (logId, first, batches) -> {
                 learn(logId, first, batches);
@@ -183,7 +178,6 @@ public final class CatchUpClient {
         } catch (PeerSource.UnavailableException e) {
             catchUp.onLogUnavailable(peer);
         } catch (PeerSource.GoneException e) {
-            gone.add(peer);
             catchUp.onLogLacking(peer);
             log.debug("{} does not have the log: {}", peer, e.toString());
         } catch (IOException e) {
@@ -219,25 +213,14 @@ public final class CatchUpClient {
 
     private void listSnapshots(String peer) {
         try {
-            List<Long> snapshots = calls.at(peer).snapshots();
-            catchUp.onSnapshots(peer, snapshots);
+            catchUp.onSnapshots(peer, calls.at(peer).snapshots());
             if (isDurable) {
                 // The holding is asked for last, so that it shows any damage or cut that has shortened the list.
-                askHolding(peer, snapshots);
+                LogId own = loop.call((now, effects) -> learner.logId(), LOOP_NANOS_MAX);
+                catchUp.onHolding(peer, calls.at(peer).held(own).holding());
             }
         } catch (IOException e) {
             log.debug("{} names no snapshots: {}", peer, e.toString());
-        }
-    }
-
-    private void askHolding(String peer, List<Long> snapshots) throws IOException {
-        LogId own = loop.call((now, effects) -> learner.logId(), LOOP_NANOS_MAX);
-        try {
-            catchUp.onHolding(peer, calls.at(peer).held(own).holding());
-        } catch (PeerSource.GoneException e) {
-            if (gone.contains(peer) && !snapshots.isEmpty() && snapshots.getFirst() > 0) {
-                catchUp.onHolding(peer, calls.at(peer).holdingOfEarlierVersion(snapshots));
-            }
         }
     }
 

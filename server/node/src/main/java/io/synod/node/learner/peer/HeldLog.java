@@ -15,7 +15,7 @@ import java.util.NoSuchElementException;
  *
  * @param learner the id of the learner, which a caller cannot tell from a configured address
  * @param log the learner's log; unknown until the learner has heard an acceptor
- * @param hashes the learner's recent rolling hashes (rule S13); none before version 0.7.0, and from a busy learner
+ * @param hashes the learner's recent rolling hashes (rule S13); none from a busy learner
  */
 public record HeldLog(int learner, LogId log, Holding holding, List<PrefixHash> hashes) {
 

@@ -40,8 +40,7 @@ public record PeerMembership(Supplier<Memberships> memberships, Levels levels) {
     void require(HttpURLConnection response) throws IOException {
         int level = response.getHeaderFieldInt(LEVEL, 0);
         if (!levels.speaks(level)) {
-            throw new PeerSource.RefusedException((level == 0
-                    ? "it names no protocol level, so it runs an earlier version of Synod"
+            throw new PeerSource.RefusedException((level == 0 ? "it names no protocol level"
                     : "it speaks protocol level " + level) + ", and this build speaks " + levels.inWords());
         }
         int number = response.getHeaderFieldInt(NUMBER, 0);

@@ -2,7 +2,6 @@ package io.synod.node.learner.peer;
 
 import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
-import io.synod.cluster.RetentionLimits;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
@@ -32,7 +31,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -44,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  * Serves the other learners. {@code GET /peer/log?from=} gives the decided log from an instance on, a part at
  * a time. {@code GET /peer/snapshot} gives the log's state at one of the instances that {@code GET /peer/snapshots}
  * lists. Both transfers can resume where they broke off. {@code GET /peer/checkpoints} lists the checkpoints from which
- * applications restart, one line of instance and URL-encoded name each. {@code GET /peer/checkpoint?instance=&name=}
- * gives an application's bytes. {@code GET /peer/retention} gives the limits that a new learner may take.
+ * applications restart, one line of instance, URL-encoded name and time each.
+ * {@code GET /peer/checkpoint?instance=&name=} gives an application's bytes.
  * {@code GET /peer/stored} says how much of the log is on the disk. {@code GET /peer/erasures?after=&through=} gives a
  * part of the record of erasures. {@code GET /peer/holding} gives a {@link HeldLog}, and
  * {@code GET /peer/records?first=&last=&bytes=} a {@link LogPart}. {@code GET /peer/tail?name=&after=} gives a
@@ -72,18 +70,13 @@ public final class PeerServer {
     private final @Nullable CheckpointStore checkpoints;
     private final PeerSeals seals;
     private final PeerMembership membership;
-    private final Supplier<RetentionLimits> retention;
     private final long givenUpThrough;
     private final Semaphore transfers = new Semaphore(TRANSFERS_MAX);
 
-    /**
-     * @param retention supplies the limits that a learner on an empty directory may take from this one
-     * @param givenUpThrough the instance up to which an operator has given this learner's holes up
-     */
+    /** @param givenUpThrough the instance up to which an operator has given this learner's holes up */
     public PeerServer(DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints, PeerSeals seals,
-            PeerMembership membership, Supplier<RetentionLimits> retention, long givenUpThrough) {
+            PeerMembership membership, long givenUpThrough) {
         this.givenUpThrough = givenUpThrough;
-        this.retention = retention;
         this.seals = seals;
         this.membership = membership;
         this.log = log;
@@ -136,13 +129,11 @@ public final class PeerServer {
     /**
      * Writes a snapshot.
      *
-     * @param instance the snapshot's instance; earlier versions send 0, which selects the oldest checkpoint from which
-     *     an application restarts, or else the newest snapshot
      * @param offset how many bytes to skip, since the peer already has them
      */
     public void snapshot(long instance, int offset, PeerExchange exchange) throws IOException {
         transfer(() -> {
-            LearnerSnapshot snapshot = instance == 0 ? beginning() : find(instance);
+            LearnerSnapshot snapshot = find(instance);
             if (snapshot == null) {
                 throw ProblemException.notFound(ProblemType.NO_SNAPSHOT, "there is no such snapshot here");
             }
@@ -178,16 +169,12 @@ public final class PeerServer {
         return ofCheckpoint != null && !ofCheckpoint.isBare() && !BufferedValues.areErasedIn(ofCheckpoint);
     }
 
-    /**
-     * Lists the {@linkplain PeerOffers#checkpoints checkpoints} that another learner may take.
-     *
-     * @param withTimes whether to add the times and the deletions, which version 0.4.0 would take for parts of names
-     */
-    public void checkpoints(boolean withTimes, PeerExchange exchange) throws IOException {
-        List<CheckpointDeletion> deletions = withTimes && checkpoints != null ? checkpoints.deletions() : List.of();
+    /** Lists the {@linkplain PeerOffers#checkpoints checkpoints} that another learner may take, and the deletions. */
+    public void checkpoints(PeerExchange exchange) throws IOException {
+        List<CheckpointDeletion> deletions = checkpoints != null ? checkpoints.deletions() : List.of();
         list(Stream.concat(
                 offers(any -> true).checkpoints(givenUpThrough).stream()
-                        .map(one -> line(one.instance(), one.name()) + (withTimes ? " " + one.timeMillis() : "")),
+                        .map(one -> line(one.instance(), one.name()) + " " + one.timeMillis()),
                 deletions.stream()
                         .map(one -> line(one.instance(), one.name()) + " " + one.timeMillis() + " " + DELETED + " "
                                 + one.firstCopy())),
@@ -196,11 +183,6 @@ public final class PeerServer {
 
     private static String line(long instance, String name) {
         return instance + " " + URLEncoder.encode(name, StandardCharsets.UTF_8);
-    }
-
-    /** Writes the limits of retention as a {@linkplain RetentionLimits#toNote note}. */
-    public void retention(PeerExchange exchange) throws IOException {
-        list(retention.get().toNote().stream(), exchange);
     }
 
     /**
@@ -300,25 +282,6 @@ public final class PeerServer {
             exchange.setHeader(LENGTH, Long.toString(checkpoint.bytes()));
             answer(exchange, out -> checkpoints.writeTo(checkpoint, out));
         });
-    }
-
-    /**
-     * Returns the state at the oldest checkpoint from which an application restarts, or else the newest snapshot. A
-     * learner that begins at that checkpoint can give each application the log from the application's own checkpoint
-     * on.
-     */
-    private @Nullable LearnerSnapshot beginning() throws IOException {
-        PeerOffers offers = beginnings();
-        Optional<Long> checkpoint = offers.beginning();
-        if (checkpoint.isPresent()) {
-            return find(checkpoint.get());
-        }
-        try {
-            LearnerSnapshot snapshot = store.snapshotAtOrBelow(Long.MAX_VALUE);
-            return snapshot != null && offers.isFollowed(snapshot.instance()) ? snapshot : null;
-        } catch (RecordDamagedException e) {
-            return null;
-        }
     }
 
     private @Nullable LearnerSnapshot find(long instance) throws IOException {

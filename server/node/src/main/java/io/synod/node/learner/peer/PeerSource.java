@@ -1,7 +1,6 @@
 package io.synod.node.learner.peer;
 
 import io.synod.checkpoint.Checkpoint;
-import io.synod.cluster.RetentionLimits;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.node.learner.checkpoint.CheckpointDeletion;
@@ -15,7 +14,6 @@ import io.synod.node.policy.retention.ObjectBase;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
-import io.synod.retention.Holding;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -65,7 +63,8 @@ public record PeerSource(URI peer, PeerCalls peers) {
         }
     }
 
-    private static final String LOG_CALL = "/peer/log?from=";
+    private static final String SNAPSHOT_CALL = "/peer/snapshot?instance=";
+    private static final String CHECKPOINT_CALL = "/peer/checkpoint?instance=";
     private static final int CONNECT_MILLIS_MAX = 3_000;
     /** The longest time for which a peer may be silent, also in the middle of an answer. */
     private static final int SILENT_MILLIS_MAX = 10_000;
@@ -111,7 +110,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
      */
     long log(long from, LogConsumer consumer) throws IOException, InterruptedException {
         long next = from;
-        try (Answer answer = get(LOG_CALL + from);
+        try (Answer answer = get("/peer/log?from=" + from);
                 InputStream body = answer.body();
                 DataInputStream in = new DataInputStream(new BufferedInputStream(body, BUFFER_BYTES))) {
             LogId logId = logId(answer.response);
@@ -143,11 +142,9 @@ public record PeerSource(URI peer, PeerCalls peers) {
     /**
      * Takes a snapshot. It is bare if the peer has only bare checkpoints at that instance.
      *
-     * @param wanted the snapshot's instance; 0 lets the peer choose
      * @throws GoneException if the peer has no such snapshot
      */
-    LearnerSnapshot snapshot(long wanted) throws IOException, InterruptedException {
-        long instance = wanted;
+    LearnerSnapshot snapshot(long instance) throws IOException, InterruptedException {
         byte @Nullable [] state = null;
         int taken = 0;
         IOException last = new IOException("no answer");
@@ -155,9 +152,8 @@ public record PeerSource(URI peer, PeerCalls peers) {
             if (attempt > 0) {
                 peers.scheduler().sleep(RETRY);
             }
-            try (Answer answer = get("/peer/snapshot?instance=" + instance + "&offset=" + taken)) {
+            try (Answer answer = get(SNAPSHOT_CALL + instance + "&offset=" + taken)) {
                 HttpURLConnection response = answer.response;
-                instance = number(response, PeerServer.INSTANCE, DECIMAL);
                 long length = number(response, PeerServer.LENGTH, DECIMAL);
                 if (length < 0 || length > LearnerSnapshot.STATE_BYTES_MAX || state != null && state.length != length) {
                     throw new GoneException(peer + " has a snapshot of " + length + " bytes");
@@ -175,7 +171,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
                     }
                 }
                 if (taken == state.length) {
-                    return whole(response, instance, state);
+                    return whole(response, state);
                 }
                 last = new IOException(peer + " sent " + taken + " of " + length + " bytes of a snapshot");
             } catch (GoneException | RefusedException e) {
@@ -202,41 +198,18 @@ public record PeerSource(URI peer, PeerCalls peers) {
         return snapshot;
     }
 
-    /**
-     * Lists the instances of the snapshots after which the peer has the log, the earliest first. The list holds only 0
-     * if the peer's version is too old to list snapshots.
-     */
+    /** Lists the instances of the snapshots after which the peer has the log, the earliest first. */
     List<Long> snapshots() throws IOException {
         try (Answer answer = get("/peer/snapshots")) {
             return lines(answer).stream().map(Long::valueOf).toList();
-        } catch (GoneException e) {
-            return List.of(0L);
         } catch (NumberFormatException e) {
             throw new IOException("a list of snapshots has a line that describes no snapshot: " + e.getMessage(), e);
-        }
-    }
-
-    /** Returns the limits of retention that the peer passes on; none if its version is too old for that. */
-    public RetentionLimits retention() throws IOException {
-        return retention(RetentionLimits.NONE);
-    }
-
-    private RetentionLimits retention(RetentionLimits ofOldVersion) throws IOException {
-        try (Answer answer = get("/peer/retention")) {
-            return RetentionLimits.ofNote(String.join("\n", lines(answer)) + "\n");
-        } catch (GoneException e) {
-            // A proxy without a route answers 404 too, but then it also fails a call that every version has.
-            var unused = checkpoints();
-            return ofOldVersion;
-        } catch (IllegalArgumentException e) {
-            throw new IOException("its retention cannot be understood: " + e.getMessage(), e);
         }
     }
 
     /**
      * Returns what the peer holds.
      *
-     * @throws GoneException if the peer's version is 0.5.0 or earlier
      * @throws IOException also if the peer has another log
      */
     public HeldLog held(LogId log) throws IOException {
@@ -247,19 +220,6 @@ public record PeerSource(URI peer, PeerCalls peers) {
             }
             return held;
         }
-    }
-
-    /**
-     * Returns as much as a peer of 0.5.0 or earlier tells of its holding.
-     *
-     * @param snapshots the peer's {@link #snapshots}; at least one
-     */
-    Holding holdingOfEarlierVersion(List<Long> snapshots) throws IOException {
-        RetentionLimits kept = retention(RetentionLimits.FORMER_DEFAULTS);
-        long first = snapshots.getFirst() + 1;
-        long last = snapshots.getLast() + 1;
-        return kept.equals(RetentionLimits.NONE) ? Holding.inMemory(first, last)
-                : Holding.onDisk(first, last, InstanceRanges.NONE, kept.toRetention());
     }
 
     /**
@@ -275,8 +235,6 @@ public record PeerSource(URI peer, PeerCalls peers) {
             }
             requireLog(log, logId(answer.response));
             return Long.parseLong(lines.getFirst());
-        } catch (GoneException e) {
-            throw new IOException("its version is too old to say what it stores", e);
         } catch (NumberFormatException e) {
             throw new IOException("its answer names no instance: " + e.getMessage(), e);
         }
@@ -285,7 +243,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
     /**
      * Gives the spans of the peer's record of erasures that cover any instance of a gap.
      *
-     * @throws IOException also if the peer has another log, or is too old to keep a record
+     * @throws IOException also if the peer has another log
      */
     public void forEachErasure(LogId log, ErasureRecord.Gap gap, Consumer<ErasureSpan> consumer) throws IOException {
         for (long after = gap.after(); after < gap.through();) {
@@ -309,7 +267,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
     /**
      * Returns the peer's origins of streams; no bytes if they do not cover a gap.
      *
-     * @throws IOException also if the peer has another log, or its version has no origins
+     * @throws IOException also if the peer has another log
      */
     public byte[] origins(LogId log, StreamOrigins.Gap gap) throws IOException {
         return checked(log, "/peer/origins?first=" + gap.first() + "&last=" + gap.last());
@@ -379,12 +337,13 @@ public record PeerSource(URI peer, PeerCalls peers) {
 
     /** Lists the newest checkpoint of each name, if the peer has as much of the log as that checkpoint needs. */
     public Listed checkpoints() throws IOException {
+        // A learner of 0.7.0 lists the times and the deletions only on request.
         try (Answer answer = get("/peer/checkpoints?times=true")) {
             List<Offer> offers = new ArrayList<>();
             List<CheckpointDeletion> deletions = new ArrayList<>();
             for (String line : lines(answer)) {
                 String[] words = line.split(" ", -1);
-                if (words.length < 2) {
+                if (words.length < 3) {
                     throw new IllegalArgumentException(line);
                 }
                 String name = URLDecoder.decode(words[1], StandardCharsets.UTF_8);
@@ -392,7 +351,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
                     throw new IOException("a list of checkpoints has the name '" + name + "'");
                 }
                 long instance = Long.parseLong(words[0]);
-                long timeMillis = words.length > 2 ? Long.parseLong(words[2]) : 0;
+                long timeMillis = Long.parseLong(words[2]);
                 if (words.length > 4 && words[3].equals(PeerServer.DELETED)) {
                     deletions.add(new CheckpointDeletion(name, instance, Long.parseLong(words[4]), timeMillis));
                 } else {
@@ -419,7 +378,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
      * @throws IOException also if the peer has another log
      */
     void checkpoint(LogId log, Offer wanted, BytesConsumer consumer) throws IOException {
-        String path = "/peer/checkpoint?instance=" + wanted.instance() + "&name="
+        String path = CHECKPOINT_CALL + wanted.instance() + "&name="
                 + URLEncoder.encode(wanted.name(), StandardCharsets.UTF_8);
         try (Answer answer = get(path); InputStream body = answer.body()) {
             requireLog(log, logId(answer.response));
@@ -446,12 +405,12 @@ public record PeerSource(URI peer, PeerCalls peers) {
         }
     }
 
-    private LearnerSnapshot whole(HttpURLConnection response, long instance, byte[] state) throws IOException {
+    private LearnerSnapshot whole(HttpURLConnection response, byte[] state) throws IOException {
         Bytes bytes = Bytes.wrap(state);
         if (bytes.checksum() != number(response, PeerServer.CHECKSUM, HEX)) {
             throw new GoneException(peer + " sent a snapshot that does not match its checksum");
         }
-        return new LearnerSnapshot(instance, logId(response), bytes);
+        return new LearnerSnapshot(number(response, PeerServer.INSTANCE, DECIMAL), logId(response), bytes);
     }
 
     /** Uses HttpURLConnection because, unlike the JDK's newer client, it times out in the middle of an answer. */
@@ -475,9 +434,9 @@ public record PeerSource(URI peer, PeerCalls peers) {
         }
         throw switch (status) {
             case HttpURLConnection.HTTP_GONE -> new GoneException(answer);
-            // Every version has the call for the log, so only a proxy or another program can lack it.
-            case HttpURLConnection.HTTP_NOT_FOUND ->
-                    path.startsWith(LOG_CALL) ? new IOException(answer) : new GoneException(answer);
+            // Every learner has all calls, so any other 404 comes from a proxy or another program.
+            case HttpURLConnection.HTTP_NOT_FOUND -> path.startsWith(SNAPSHOT_CALL) || path.startsWith(CHECKPOINT_CALL)
+                    ? new GoneException(answer) : new IOException(answer);
             case HttpURLConnection.HTTP_UNAVAILABLE -> new UnavailableException(answer);
             default -> new IOException(answer);
         };

@@ -5,7 +5,6 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.HeldLog;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
-import io.synod.node.learner.peer.PeerSource;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.protocol.InstanceRanges;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerHoldings implements Need {
 
     private enum Reply {
-        GIVEN, SILENT, TOO_OLD
+        GIVEN, SILENT
     }
 
     /** @param held the last holding that the peer has given; null if it never has */
@@ -84,8 +83,7 @@ public final class PeerHoldings implements Need {
             }
             return false;
         } catch (IOException e) {
-            Reply reply = e instanceof PeerSource.GoneException ? Reply.TOO_OLD : Reply.SILENT;
-            heard.compute(source, (peer, last) -> new Heard(reply, last == null ? null : last.held));
+            heard.compute(source, (peer, last) -> new Heard(Reply.SILENT, last == null ? null : last.held));
             throw e;
         }
     }
@@ -124,9 +122,9 @@ public final class PeerHoldings implements Need {
         int silent = 0;
         for (String peer : Need.named(calls.addresses().get().members())) {
             Heard last = heard.get(peer);
-            if (last == null || last.held == null && last.reply == Reply.SILENT) {
+            if (last == null || last.held == null) {
                 silent++;
-            } else if (last.held != null && last.reply != Reply.TOO_OLD) {
+            } else {
                 holdings.put(last.held.learner(), last.held.holding());
             }
         }
@@ -143,7 +141,7 @@ public final class PeerHoldings implements Need {
             Heard last = heard.get(peer);
             if (last != null && last.reply == Reply.GIVEN && last.held != null) {
                 holdings.put(last.held.learner(), last.held.holding());
-            } else if (last != null && last.reply == Reply.SILENT) {
+            } else if (last != null) {
                 silent += (last.held == null ? own() : last.held.holding()).hasDisk() ? 1 : 0;
             }
         }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The inherited erasures follow, and then the spans in any order ({@link ErasureLines}). A damaged line is left out, so
  * a damaged span becomes a gap. The file may be larger than the heap.
  *
- * <p>Version 0.4.0 ignores the file, and may take the store into another log without it. So the record counts only as
+ * <p>Version 0.4.0 may have taken the store into another log without this file. So the record counts only as
  * far as the store's present log shares the instances of the named log.
  *
  * @param log the log that the file names; unknown if there is no file

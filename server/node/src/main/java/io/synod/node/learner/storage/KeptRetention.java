@@ -139,10 +139,9 @@ public final class KeptRetention {
         request();
         if (!view.overruled.equals(ChosenLimits.NONE)) {
             logger.warn("This learner keeps {}, although paxos.learner.retention says {}. A configuration never lowers"
-                    + " a limit, and only a changed one raises a limit that an operator has set. {}'synod retention"
+                    + " a limit, and only a changed one raises a limit that an operator has set. 'synod retention"
                     + " set' changes the limits, and paxos.learner.local-bytes-max is for a small disk",
-                    RetentionLimits.of(view.kept.toLimits()), RetentionLimits.of(view.overruled),
-                    view.log.isInLog() ? "" : "After 'synod upgrade', ");
+                    RetentionLimits.of(view.kept.toLimits()), RetentionLimits.of(view.overruled));
         }
     }
 
@@ -204,23 +203,6 @@ public final class KeptRetention {
         request();
     }
 
-    /** See {@link LearnerRetention#inherit}. */
-    public synchronized void inherit(RetentionLimits theirs, boolean isAdded) {
-        machine.inherit(theirs.toChosen(), isAdded);
-        apply(view.log);
-    }
-
-    /** See {@link LearnerRetention#settle}. */
-    public synchronized void settle() {
-        machine.settle();
-        apply(view.log);
-    }
-
-    /** Returns whether the limits of other learners no longer matter. */
-    public synchronized boolean isSettled() {
-        return machine.note().isSettled();
-    }
-
     public View view() {
         return view;
     }
@@ -232,7 +214,7 @@ public final class KeptRetention {
 
     /** Returns whether the learner knows the limits that it is to run with (rule K5). */
     public synchronized boolean knowsLimits() {
-        return machine.hasCaughtUp() && machine.note().isSettled();
+        return machine.hasCaughtUp();
     }
 
     /** Returns what the store holds, and by which limits. The parameters are those of {@link Holding.Lack}. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file with the origins of streams, beside the engine of a learner's store. It has the id of the log (8), a
- * checksum (8), and the origins. Versions up to 0.4.0 ignore the file, and what it says stays true while they run,
+ * checksum (8), and the origins. What the file says stays true while the log grows,
  * since it names the instances that it covers.
  *
  * @param directory the learner's data directory

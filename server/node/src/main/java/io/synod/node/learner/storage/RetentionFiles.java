@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The files in which a learner remembers its retention, in the folder of its store. The file {@code retention} has the
- * limits that the learner runs with; version 0.4.0 reads it too, and backups carry it. The file {@code configured} has
+ * limits that the learner runs with, and backups carry it. The file {@code configured} has
  * the configuration that has had its effect, or the word {@code new} while the learner does not know the cluster's
  * limits. Thread-safe.
  */

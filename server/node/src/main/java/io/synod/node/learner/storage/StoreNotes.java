@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a learner's store's notes about itself, in files beside the engine. A note is durable and replaces the previous
  * note of its kind. {@code doubted} holds the reason and the detail, one line each. {@code unreadable} holds the lowest
- * and the highest damaged instance, and a description. That description begins with the exact holes, where 0.5.0 does
- * not mind them.
+ * and the highest damaged instance, and a description. That description begins with the exact holes.
  */
 final class StoreNotes {
 

@@ -126,7 +126,7 @@ public final class CatchUp {
         }
     }
 
-    /** Takes the instances of a peer's snapshots. A peer that is too old to list its snapshots offers instance 0. */
+    /** Takes the instances of a peer's snapshots. */
     public void onSnapshots(String peer, List<Long> instances) {
         instances.forEach(instance -> offers.add(new TakeSnapshot(peer, instance)));
     }
@@ -221,8 +221,8 @@ public final class CatchUp {
             effects.add(new CatchUpEffect.ListSnapshots(uncalled.remove()));
             return Phase.LISTING;
         }
-        offers.removeIf(offer -> offer.instance() != 0 && offer.instance() < learner.next());
-        offers.sort(Comparator.comparingLong(offer -> offer.instance() == 0 ? Long.MAX_VALUE : offer.instance()));
+        offers.removeIf(offer -> offer.instance() < learner.next());
+        offers.sort(Comparator.comparingLong(TakeSnapshot::instance));
         if (guard != null && !offers.isEmpty()) {
             long earliest = offers.getFirst().instance();
             guard.restrict(offers, learner.next(), members);

@@ -1,7 +1,6 @@
 package io.synod.node.policy.catchup;
 
 import io.synod.node.policy.catchup.CatchUpEffect.TakeSnapshot;
-import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.InstanceRanges;
 import io.synod.retention.Census;
 import io.synod.retention.Holding;
@@ -59,8 +58,6 @@ public final class SkipGuard {
      * @param members the peers that belong to the cluster
      */
     void restrict(List<TakeSnapshot> offers, long next, List<String> members) {
-        // A peer that cannot name its snapshot might send any.
-        offers.removeIf(offer -> offer.instance() == 0);
         Holding ahead = holdings.values().stream().filter(Holding::hasDisk)
                 .max(Comparator.comparingLong(Holding::last)).orElse(null);
         Retention wanted = ahead == null ? Retention.ALL : keeper.limitsAt(ahead);
@@ -78,8 +75,7 @@ public final class SkipGuard {
 
     /**
      * The present limits explain neither the cuts of former limits nor a range that is lost. If every member says that
-     * it lacks the instance, a new learner loses nothing by a skip, since a repair brings back what the others have. A
-     * peer of 0.5.0 or earlier does not say how much it holds, so its cut is put down to a limit if there is one.
+     * it lacks the instance, a new learner loses nothing by a skip, since a repair brings back what the others have.
      */
     private boolean isGoneEverywhere(long next, Retention wanted, List<String> members) {
         List<Holding> further = holdings.values().stream().filter(holding -> holding.last() >= next).toList();
@@ -89,10 +85,8 @@ public final class SkipGuard {
         }
         InstanceRanges own = InstanceRanges.of(keeper.firstStored(), next - 1);
         boolean losesNothing = own.isEmpty() || keeper.isNew() && own.minus(others.sound()).isEmpty();
-        return further.stream().filter(Holding::hasDisk)
-                .anyMatch(holding -> losesNothing
-                        ? !holding.isCutShortOf(wanted) || !holding.isCutShortOf(holding.policy())
-                        : holding.reach().equals(ChosenLimits.NONE) && !wanted.equals(Retention.ALL));
+        return losesNothing && further.stream().filter(Holding::hasDisk)
+                .anyMatch(holding -> !holding.isCutShortOf(wanted) || !holding.isCutShortOf(holding.policy()));
     }
 
     /** Says what a peer has stated, in words that follow its name. */

@@ -30,8 +30,6 @@ public final class RepairSchedule {
         ERASURES(false, 250, 60_000),
         /** The origins of streams (rule T10). */
         ORIGINS(true, 100, 60_000),
-        /** The limits of retention, below protocol level 5 (rule K4). */
-        LIMITS(false, 1_000, 1_000),
         /** The messages of consumers' errors (rule W7). */
         FAILURES(false, 1_000, 1_000);
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides how much of the log one learner keeps, and which change of the cluster's policy it asks for (rules K2 to K5).
  * A limit that nobody has chosen drops nothing. Only an operator's order lowers a limit that the learner runs with.
- * Everything else raises limits: the learner's configuration, the policy, and below protocol level 5 the other
- * learners. The learner in turn raises the policy to its own limits, so that new members get them. Not thread-safe.
+ * Everything else raises limits: the learner's configuration and the policy. The learner in turn raises the policy to
+ * its own limits, so that new members get them. Not thread-safe.
  */
 @Deterministic
 public final class LearnerRetention {
@@ -117,43 +117,14 @@ public final class LearnerRetention {
         follow();
     }
 
-    /**
-     * Takes the limits of another learner, below protocol level 5.
-     *
-     * @param added as in {@link #onCaughtUp}. The learners that found a cluster keep their configured limits
-     */
-    public void inherit(ChosenLimits theirs, boolean added) {
-        if (!isSettled && !theirs.equals(ChosenLimits.NONE)) {
-            ChosenLimits own = kept;
-            kept = withoutFormerDefaults(ChosenLimits.of(kind -> (added || !settings.configured().has(kind))
-                    && theirs.get(kind) > valueOf(own, kind) ? theirs.get(kind) : own.get(kind)));
-        }
-    }
-
     /** Records whether the learner delivers nothing because its disk is nearly full. */
     public void onDisk(boolean isNearlyFull) {
         isDiskFull = isNearlyFull;
     }
 
-    /** Records that all other learners have answered, below protocol level 5. */
-    public void settle() {
-        isSettled |= !log.isInLog();
-    }
-
     private void follow() {
-        if (!log.isInLog()) {
-            raising = present == BEHIND ? raising : ChosenLimits.NONE;
-            isCarried &= present == BEHIND;
-            return;
-        }
         if (!isSettled && present != BEHIND) {
-            isSettled = true;
-            mayBeNew = log.revision() == 0 && hasPeers && present > 0 && hasValues;
-            if (!isFounder()) {
-                ChosenLimits own = kept;
-                kept = ChosenLimits.of(kind -> own.has(kind) && own.get(kind) > valueOf(policy(), kind) ? own.get(kind)
-                        : policy().get(kind));
-            }
+            settle();
         }
         if (isSettled && log.revision() > 0) {
             kept = withoutFormerDefaults(ChosenLimits.of(this::followed));
@@ -167,11 +138,33 @@ public final class LearnerRetention {
         }
     }
 
-    private boolean isFounder() {
-        return !isAdded && (log.revision() == 0 || log.revision() > present || !hasValues);
+    /**
+     * Chooses the limits of a learner that began on a new store (rule K4). In a log that was formed below level 5, the
+     * limits may still be only in the other learners' stores. So the new learner keeps everything, and asks for
+     * nothing, until one of those learners has put its limits into the policy. It need not wait if its limits came
+     * with the data, if there is no value to drop, or if the log has never had another learner.
+     */
+    private void settle() {
+        if (log.isFormedBelow5() && log.revision() == 0) {
+            isSettled = isCarried || !hasValues || !(isAdded || hasPeers);
+            kept = isSettled ? kept : ChosenLimits.NONE;
+            return;
+        }
+        isSettled = true;
+        mayBeNew = log.revision() == 0 && hasPeers && present > 0 && hasValues;
+        if (!isFounder()) {
+            ChosenLimits own = kept.or(settings.configured());
+            kept = ChosenLimits.of(kind -> own.has(kind) && own.get(kind) > valueOf(policy(), kind) ? own.get(kind)
+                    : policy().get(kind));
+        }
     }
 
-    /** A learner that has always been configured with less than the others goes on so, as in earlier releases. */
+    private boolean isFounder() {
+        return !isAdded && !log.isFormedBelow5()
+                && (log.revision() == 0 || log.revision() > present || !hasValues);
+    }
+
+    /** A learner that has always been configured with less than the others goes on so. */
     private long followed(Kind kind) {
         return log.policy().ordered().has(kind) || !isOwn(kind) && valueOf(policy(), kind) >= valueOf(kept, kind)
                 ? policy().get(kind)

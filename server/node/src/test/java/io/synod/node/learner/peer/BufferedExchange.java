@@ -31,12 +31,11 @@ public final class BufferedExchange implements PeerExchange {
         switch (http.getRequestURI().getPath()) {
             case "/peer/log" -> server.log(exchange.number("from"), exchange);
             case "/peer/tail" -> server.tail(exchange.parameter("name"), exchange.number("after"), exchange);
-            case "/peer/retention" -> server.retention(exchange);
             case "/peer/records" ->
                     server.records(exchange.number("first"), exchange.number("last"), exchange.number("bytes"),
                             exchange);
             case "/peer/origins" -> server.origins(exchange.number("first"), exchange.number("last"), exchange);
-            case "/peer/checkpoints" -> server.checkpoints(exchange.target().endsWith("times=true"), exchange);
+            case "/peer/checkpoints" -> server.checkpoints(exchange);
             case "/peer/snapshots" -> server.snapshots(exchange);
             case "/peer/checkpoint" ->
                     server.checkpoint(exchange.number("instance"), exchange.parameter("name"), exchange);

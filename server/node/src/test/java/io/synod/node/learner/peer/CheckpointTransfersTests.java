@@ -8,7 +8,6 @@ import static org.mockito.Mockito.when;
 import com.sun.net.httpserver.HttpServer;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
-import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
@@ -102,7 +101,7 @@ class CheckpointTransfersTests {
                 Membership.configured(Levels.OLDEST, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1)),
                 Levels.OWN);
         PeerServer served =
-                new PeerServer(log, store, theirs, seals, membership, () -> RetentionLimits.NONE, 0);
+                new PeerServer(log, store, theirs, seals, membership, 0);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/peer", exchange -> {
             try (exchange) {

@@ -10,7 +10,6 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import com.sun.net.httpserver.HttpServer;
-import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
@@ -59,7 +58,6 @@ class PeerFactsTests {
 
     private final DeliveredLog log = Logs.inMemory(8, 1 << 20);
     private final KeptErasures record = mock();
-    private volatile RetentionLimits limits = RetentionLimits.FORMER_DEFAULTS;
     private HttpServer server;
     private PeerSource peer;
 
@@ -71,7 +69,7 @@ class PeerFactsTests {
         PeerMembership membership = new PeerMembership(() -> Memberships.configured(LOG,
                 Membership.configured(Levels.OLDEST, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1)),
                 Levels.OWN);
-        PeerServer served = new PeerServer(log, mock(), null, seals, membership, () -> limits, 0);
+        PeerServer served = new PeerServer(log, mock(), null, seals, membership, 0);
         LearnerPart learner = mock(LearnerPart.class, RETURNS_DEEP_STUBS);
         when(learner.calls().peerServer()).thenReturn(served);
         when(learner.held().holding()).thenReturn(HOLDING);
@@ -104,7 +102,6 @@ class PeerFactsTests {
         assertThat(peer.held(LOG)).isEqualTo(new HeldLog(2, LOG, HOLDING, HASHES));
         assertThat(peer.stored(LOG)).isEqualTo(4);
         assertThat(peer.records(LOG, new Range(1, 1), 100).instances()).containsExactly(log.get(1));
-        assertThat(peer.retention()).isEqualTo(RetentionLimits.FORMER_DEFAULTS);
     }
 
     @Test
@@ -135,13 +132,5 @@ class PeerFactsTests {
         assertThatIOException().isThrownBy(() -> peer.stored(LOG));
         assertThatIOException().isThrownBy(() -> peer.forEachErasure(LOG, GAP, _ -> {}));
         assertThatIOException().isThrownBy(() -> peer.records(LOG, new Range(1, 1), 100));
-    }
-
-    @Test
-    void anEarlierVersionHoldsTheLogAfterItsSnapshotsAndHasADiskOnlyIfItHasLimits() throws IOException {
-        assertThat(peer.holdingOfEarlierVersion(List.of(4L, 8L)))
-                .isEqualTo(Holding.onDisk(5, 9, InstanceRanges.NONE, limits.toRetention()));
-        limits = RetentionLimits.NONE;
-        assertThat(peer.holdingOfEarlierVersion(List.of(4L, 8L))).isEqualTo(Holding.inMemory(5, 9));
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
@@ -72,13 +71,15 @@ import org.junit.jupiter.api.io.TempDir;
 class PeerTransferTests {
 
     private static final long FIRST = 101;
+    private static final long SNAPSHOT = 200;
     private static final long LAST = 900;
     private static final long CLUSTER = 42;
     private static final SealKey KEY = SealKey.draw(1, new SplittableRandom(2));
 
     /** A store that keeps a part of a log, and a snapshot before it. */
     private static final class PartialStore implements LearnerStore {
-        private final LearnerSnapshot snapshot = new LearnerSnapshot(200, LogId.UNKNOWN, batch(5_000_000, 200_000));
+        private final LearnerSnapshot snapshot =
+                new LearnerSnapshot(SNAPSHOT, LogId.UNKNOWN, batch(5_000_000, 200_000));
 
         @Override
         public LearnerRecovery recover() {
@@ -191,7 +192,7 @@ class PeerTransferTests {
     private PeerServer peerServer(@Nullable CheckpointStore checkpoints) {
         return new PeerServer(Logs.onStore(2, 1, store), store, checkpoints,
                 new PeerSeals(() -> this.serverKeys, CLUSTER, new SplittableRandom(1)),
-                new PeerMembership(() -> served, Levels.OWN), () -> RetentionLimits.NONE, 0);
+                new PeerMembership(() -> served, Levels.OWN), 0);
     }
 
     private static Memberships membership(int number, int level) {
@@ -243,10 +244,10 @@ class PeerTransferTests {
     }
 
     @Test
-    void aProxyWithoutARouteIsTakenNeitherForAnOldVersionNorForALossOfTheLog() {
+    void aProxyWithoutARouteIsNotTakenForALossOfTheLog() {
         server.removeContext("/peer");
 
-        assertThatThrownBy(source::retention).hasMessageContaining("answers 404");
+        assertThatThrownBy(source::snapshots).hasMessageContaining("answers 404");
         assertThatThrownBy(() -> take(FIRST)).hasMessageContaining("answers 404")
                 .isNotInstanceOf(PeerSource.GoneException.class);
     }
@@ -308,7 +309,7 @@ class PeerTransferTests {
         assertThat(take(FIRST)).isEqualTo(log(FIRST).subList(0, (int) (damaged - FIRST)));
         assertThatThrownBy(() -> take(damaged)).isInstanceOf(IOException.class).hasMessageContaining("503");
         assertThat(take(damaged + 3)).isEqualTo(log(damaged + 3));
-        assertThatThrownBy(() -> source.snapshot(0)).isInstanceOf(PeerSource.GoneException.class);
+        assertThatThrownBy(() -> source.snapshot(damaged)).isInstanceOf(PeerSource.GoneException.class);
     }
 
     /** Rules M3 and M17: what is given may depend on what this learner does not know. */
@@ -318,7 +319,7 @@ class PeerTransferTests {
         served = membership(1, Levels.LINKS);
         assertThatThrownBy(() -> take(FIRST)).isInstanceOf(PeerSource.RefusedException.class)
                 .hasMessage("it speaks protocol level 3, and this build speaks only 2");
-        assertThatThrownBy(() -> source.snapshot(0)).isInstanceOf(PeerSource.RefusedException.class);
+        assertThatThrownBy(() -> source.snapshot(SNAPSHOT)).isInstanceOf(PeerSource.RefusedException.class);
         served = membership(2, Levels.OLDEST);
         requireNothingTaken("a newer membership");
         known = served;
@@ -329,7 +330,7 @@ class PeerTransferTests {
         requireNothingTaken("a number that was changed on its way");
         change = headers -> headers.remove(PeerMembership.LEVEL);
         assertThatThrownBy(() -> take(FIRST)).isInstanceOf(PeerSource.RefusedException.class)
-                .hasMessageContaining("an earlier version of Synod");
+                .hasMessageContaining("it names no protocol level");
     }
 
     /** What came before the break counts; the rest is asked for from there on. */
@@ -367,17 +368,18 @@ class PeerTransferTests {
 
     @Test
     void aSnapshotComesWholeAlsoInParts() throws Exception {
-        assertThat(source.snapshot(0)).isEqualTo(store.snapshot);
+        assertThat(source.snapshot(SNAPSHOT)).isEqualTo(store.snapshot);
         asked.clear();
         damage = bytes -> Arrays.copyOf(bytes, Math.min(bytes.length, 80_000));
-        assertThat(source.snapshot(0)).isEqualTo(store.snapshot);
+        assertThat(source.snapshot(SNAPSHOT)).isEqualTo(store.snapshot);
         assertThat(asked).hasSizeGreaterThan(2);
         damage = bytes -> {
             byte[] flipped = bytes.clone();
             flipped[77] ^= 1;
             return flipped;
         };
-        assertThatThrownBy(() -> source.snapshot(0)).isInstanceOf(IOException.class).hasMessageContaining("checksum");
+        assertThatThrownBy(() -> source.snapshot(SNAPSHOT)).isInstanceOf(IOException.class)
+                .hasMessageContaining("checksum");
     }
 
     /** Returns the state of a log in which only one session was opened. */
@@ -406,14 +408,14 @@ class PeerTransferTests {
                         () -> Long.MAX_VALUE, () -> 1, null);
         peerServer = peerServer(target);
         assertThat(source.checkpoints().offers()).isEmpty();
-        assertThat(source.snapshot(0)).isEqualTo(store.snapshot);
+        assertThat(source.snapshot(SNAPSHOT)).isEqualTo(store.snapshot);
         LearnerSnapshot gone = store(target, "no log after it", FIRST - 2);
         store(target, "", FIRST);
         store(target, "", 500);
         LearnerSnapshot oldest = store(target, "Orders & \u00E9\n2", 300);
         Offer orders = new Offer(300, "Orders & \u00E9\n2", 1);
         assertThat(source.checkpoints().offers()).containsExactly(orders, new Offer(500, "", 1));
-        assertThat(source.snapshot(0)).isEqualTo(oldest);
+        assertThat(source.snapshot(300)).isEqualTo(oldest);
         assertThat(source.snapshots()).containsExactly(store.snapshot.instance(), 300L);
         assertThat(source.snapshot(gone.instance())).isEqualTo(gone);
         List<String> taken = new ArrayList<>();
@@ -441,13 +443,13 @@ class PeerTransferTests {
     void whatIsSealedComesWholeAlsoInPartsAndWhileKeysAreRotated() throws Exception {
         seal(KeyRing.of(KEY), KeyRing.of(KEY));
         assertThat(take(FIRST)).isEqualTo(log(FIRST));
-        assertThat(source.snapshot(0)).isEqualTo(store.snapshot);
+        assertThat(source.snapshot(SNAPSHOT)).isEqualTo(store.snapshot);
         SealKey next = SealKey.draw(2, new SplittableRandom(4));
         seal(KeyRing.of(next, KEY), KeyRing.of(KEY, next));
         assertThat(take(LAST)).isEqualTo(log(LAST));
         asked.clear();
         damage = bytes -> Arrays.copyOf(bytes, Math.min(bytes.length, 80_000));
-        assertThat(source.snapshot(0)).isEqualTo(store.snapshot);
+        assertThat(source.snapshot(SNAPSHOT)).isEqualTo(store.snapshot);
         assertThat(asked).hasSizeGreaterThan(2);
         takeOverBreaks();
     }

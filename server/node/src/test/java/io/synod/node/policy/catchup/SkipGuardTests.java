@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.node.policy.catchup.CatchUpEffect.TakeSnapshot;
 import io.synod.node.policy.retention.Holdings;
-import io.synod.protocol.InstanceRanges;
 import io.synod.retention.Holding;
-import io.synod.retention.Retention;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -76,18 +74,6 @@ class SkipGuardTests {
     void onlyAnEmptyLearnerBeginsWhereFormerLimitsHaveCutAllMembers() {
         assertThat(allowed(EMPTY, from(61), from(51))).containsExactly(50L);
         assertThat(allowed(STORING, from(61), from(51))).isEmpty();
-    }
-
-    @Test
-    void peersOfEarlierVersionsMustAllAnswerAndHaveALimit() {
-        Holding limited = ofEarlierVersion(Holdings.instances(50));
-        assertThat(allowed(STORING, limited, limited)).containsExactly(50L);
-        assertThat(allowed(STORING, limited)).isEmpty();
-        assertThat(allowed(STORING, ofEarlierVersion(Retention.ALL), ofEarlierVersion(Retention.ALL))).isEmpty();
-    }
-
-    private static Holding ofEarlierVersion(Retention limits) {
-        return Holding.onDisk(51, 100, InstanceRanges.NONE, limits);
     }
 
     @Test

@@ -143,7 +143,7 @@ class OwnershipBytesTests {
         assertThat(replay.snapshot(OwnedLog.ID).state()).isEqualTo(log.state.snapshot(OwnedLog.ID).state());
     }
 
-    /** The map judges plain moves as version 0.4.0 does, which knows no notes. */
+    /** The map judges plain moves as protocol level 4 does, which knows no notes. */
     @Test
     void lateAndDamagedNotesKeepTheirBytesAndTheVerdictsAndHashesOfLevel4() {
         Random random = new Random(1);

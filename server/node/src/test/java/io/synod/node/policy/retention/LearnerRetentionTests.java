@@ -11,6 +11,8 @@ import io.synod.retention.Holding;
 import io.synod.retention.Retention;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LearnerRetentionTests {
 
@@ -202,13 +204,37 @@ class LearnerRetentionTests {
         assertThat(behind.cutLimits()).isEqualTo(new Retention(ALL, 500, ALL));
     }
 
-    @Test
-    void k4BelowLevel5ANewMemberTakesHigherLimitsOfAPeerButNotItsDefaults() {
-        ChosenLimits small = new ChosenLimits(3, 500, ChosenLimits.OPEN);
-        LearnerRetention added = started(small, new RetentionNote(small, null, false), LogRetention.NONE, true);
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, true"})
+    void k4ANewStoreInAnOldLogKeepsEverythingUntilThePolicyHasTheLimitsOfTheOthers(boolean isAdded, boolean hasPeers) {
+        ChosenLimits told = new ChosenLimits(3, 500, ChosenLimits.OPEN);
+        LearnerRetention fresh =
+                new LearnerRetention(told(told), new RetentionNote(told, null, false), LogRetention.NONE);
+        fresh.onCaughtUp(50, isAdded, true, hasPeers);
+        assertThat(fresh.cutLimits()).isEqualTo(Retention.ALL);
 
-        added.inherit(age(30).or(FORMER), true);
+        fresh.onLog(formedBelow5(0, ChosenLimits.NONE, ChosenLimits.NONE));
+        assertThat(fresh.cutLimits()).isEqualTo(Retention.ALL);
+        assertThat(fresh.wanted()).isNull();
+        // A backup carries the note, and a restore would apply its limits.
+        assertThat(fresh.note()).isEqualTo(new RetentionNote(ChosenLimits.NONE, null, false));
 
-        assertThat(added.cutLimits()).isEqualTo(new Retention(ALL, ALL, 30));
+        fresh.onLog(formedBelow5(60, new ChosenLimits(30, 100, ChosenLimits.OPEN), ChosenLimits.NONE));
+        assertThat(fresh.cutLimits()).isEqualTo(new Retention(ALL, 500, 30));
+        assertThat(fresh.note().isSettled()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false", "true, true", "false, true"})
+    void k4TheLimitsOfAnOldStoreBecomeThePolicy(boolean isSettled, boolean isCarried) {
+        LearnerRetention old = new LearnerRetention(told(ChosenLimits.NONE),
+                new RetentionNote(age(30), null, isSettled, isCarried), LogRetention.NONE);
+        old.onCaughtUp(50, true, true, true);
+        assertThat(old.wanted()).isNull();
+
+        old.onLog(formedBelow5(0, ChosenLimits.NONE, ChosenLimits.NONE));
+
+        assertThat(old.wanted())
+                .isEqualTo(new LogEntry.RetentionChange(0, new ClusterRetention(age(30), ChosenLimits.NONE)));
     }
 }
