@@ -20,7 +20,7 @@ public record ConsumerStatus(
         @OmitsNull @Nullable ConsumerFailure failure,
         @JsonDoc("How many values it has parked; absent if none") @OmitsNull @Nullable Integer parked,
         @JsonDoc("ABANDONED: the owner's lease has run out without a release. UNOWNED: nobody runs it, or a client"
-                + " without epochs does. Absent up to version 0.4.0") @OmitsNull @Nullable State state) {
+                + " without epochs does") @OmitsNull @Nullable State state) {
 
     /** How a consumer fares. A failure that stands counts before the lease. */
     public enum State {

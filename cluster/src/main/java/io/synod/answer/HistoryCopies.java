@@ -4,6 +4,6 @@ package io.synod.answer;
 public record HistoryCopies(
         @JsonDoc("How many learners hold the range soundly on a disk") int count,
         @JsonDoc("How many learners are meant to") int wanted,
-        @JsonDoc("How many further learners are of an earlier version, which does not say what it holds") int uncounted,
+        @JsonDoc("How many further learners answer, but do not say what they hold") int uncounted,
         long firstInstance,
         long lastInstance) {}

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param holding the lines of the learner's holding, from which copies are counted
  * @param holes the instances that the learner cannot read, also those that are given up
  * @param scrub null for a learner in memory
- * @param returning the holes that the learner is filling from its own damaged store; null before 0.7.0
+ * @param returning the holes that the learner is filling from its own damaged store
  */
 public record HistoryStatus(List<String> holding, String holes, long healedInstances, long fetchedBytes,
-        @Nullable ScrubStatus scrub, @Nullable String returning) {
+        @Nullable ScrubStatus scrub, String returning) {
 
     /**
      * How far a learner's scrub is.

@@ -31,9 +31,6 @@ public @interface JsonDoc {
     /** Whether a {@code @Nullable} component may be null and may also be absent. */
     boolean optional() default false;
 
-    /** Whether a flag counts as true in the answer of an earlier version that lacks the flag. */
-    boolean trueIfAbsent() default false;
-
     /** Whether a component's objects may change with any version, so that their members are not described. */
     boolean opaque() default false;
 }

@@ -30,15 +30,15 @@ public record NodeDescriptor(
                 opaque = true) @Nullable List<ResourceUse> sharing) {
 
     /**
-     * Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks (null in 0.1).
+     * Who this node is; the incarnation in hexadecimal, and the protocol levels that it speaks.
      *
      * @param jwtProblem why the node accepts no JWT although it has an issuer; otherwise null
-     * @param acceptorSyncAgeMillis how long ago the acceptor's disk last synced; null without one, and before 0.7.0
+     * @param acceptorSyncAgeMillis how long ago the acceptor's disk last synced; null without one
      * @param learnerSyncAgeMillis the same for the learner's disk
-     * @param leaseMillis the node's {@code paxos.timing.learner-lease}; 0 before 0.7.0
+     * @param leaseMillis the node's {@code paxos.timing.learner-lease}
      * @param startDamage the damage that a scrub could not repair and the next start would meet; otherwise null
-     * @param sickness null if the node has none, and before 0.7.0
-     * @param well whether the cluster can count on the node, and it has not even a symptom; false before 0.7.0
+     * @param sickness null if the node has none
+     * @param well whether the cluster can count on the node, and it has not even a symptom
      * @param clockMillis what the node's wall clock shows, in milliseconds since 1970; 0 before 0.8.0
      */
     public record NodeInfo(String role, int id, String name, String incarnation, @Nullable LevelRange levels,
@@ -53,8 +53,7 @@ public record NodeDescriptor(
      * Who belongs to the cluster, as far as the node knows, and at which protocol level they speak.
      *
      * @param quorums null if the answer has none
-     * @param members null in version 0.1
-     * @param level 0 in version 0.2, which does not say
+     * @param members null if the answer has none
      * @param olderClients the addresses of running clients that the node's highest level would cut off
      * @param log the log that the members are of; null before one is known
      * @param continues the node's {@code paxos.cluster.continues}; null without one

@@ -13,8 +13,7 @@ public record RetentionStatus(
         @JsonDoc("The limits of this learner, which may hold less") String learnerLimits,
         @JsonDoc("Whether the limits are decided in the log, which needs protocol level 5") boolean inLog,
         @JsonDoc("The first instance that this learner has") long firstInstance,
-        @JsonDoc(value = "The bytes at this learner that count toward the limit of bytes; from version 0.7.0 on",
-                optional = true) @Nullable Long retainedBytes,
+        @JsonDoc("The bytes at this learner that count toward the limit of bytes") long retainedBytes,
         @JsonDoc(value = "What the limits in the request would do; only if they lower a limit",
                 optional = true) @Nullable Lowering lowering) {
 

@@ -18,17 +18,16 @@ public record ValuePage(
                 + " the streams that were read to their end names this position") String next,
         @JsonDoc("The first instance that is retained") long firstInstance,
         @JsonDoc("The last that was delivered") long lastInstance,
-        @JsonDoc(value = "False if the read reaches back to the earliest value that is retained, and retention"
-                + " may have dropped earlier ones of the streams that were read",
-                trueIfAbsent = true) boolean complete,
+        @JsonDoc("False if the read reaches back to the earliest value that is retained, and retention"
+                + " may have dropped earlier ones of the streams that were read") boolean complete,
         @JsonDoc("True if a value of the streams that were read is erased in the part of the log that this page"
-                + " covers. Versions up to 0.4.0 do not say it") @OmitsNull @Nullable Boolean erased,
+                + " covers") boolean erased,
         @JsonDoc("The page reflects all erasures up to this instance, and the learner had no later one when it began"
-                + " the page. If it has grown since an earlier page, values of that page may be erased. Versions up"
-                + " to 0.4.0 do not say it") @OmitsNull @Nullable Long lastErasure,
+                + " the page. If it has grown since an earlier page, values of that page may be"
+                + " erased") long lastErasure,
         @JsonDoc("Only with stream: no erasure after this instance has taken a value of the streams that were read."
-                + " An earlier page still holds if its lastErasure is at least this."
-                + " Versions up to 0.6.0 do not say it") @OmitsNull @Nullable Long lastStreamErasure,
+                + " An earlier page still holds if its lastErasure is at least"
+                + " this") @OmitsNull @Nullable Long lastStreamErasure,
         @JsonDoc("Only with stream, and from protocol level 7 on: for the erasureMark of an append that rests on this"
                 + " page") @OmitsNull @Nullable Long erasureMark,
         @JsonDoc("Absent with linearizable=false. All that was acknowledged anywhere before the"

@@ -156,11 +156,6 @@ public record BackupNote(String cluster, int learner, Continuation continues, lo
         return InstanceRanges.of(Math.max(1, first), continues.instance()).minus(holes);
     }
 
-    /** Returns a copy without the list of files. Checksums of unchecked files would vouch for damaged bytes. */
-    public BackupNote withoutFiles() {
-        return new BackupNote(cluster, learner, continues, first, Map.of(), topology, holes);
-    }
-
     /**
      * Returns whether this backup has the last instance of another backup, in the same log or in a log that continues
      * it.

@@ -24,7 +24,7 @@ public final class SessionMessages {
     private static final byte DENIED = 7;
     private static final byte DROPPED = 8;
     private static final byte PROVED = 9;
-    /** A flag of a claim. Applications before 0.7.0 send no flags, and their learners ignore them. */
+    /** A flag of a claim. */
     private static final byte TAKES_PROOFS = 1;
     private static final int FIXED_BYTES_MAX = 64;
     private static final SessionId NO_SESSION = new SessionId(0, 0);

@@ -30,8 +30,7 @@ public final class BackupCheck {
 
     /** Explains why a restored log begins at a higher protocol level than the backup's log had there. */
     public static final String LEVEL_RAISED = "The restored log begins at protocol level 4, since it has erased values,"
-            + " which version 0.3.0 would misread. To go back to that version, restore a backup from before the first"
-            + " erasure into a new cluster.";
+            + " which a lower level cannot express.";
 
     private static final String READER = "io.synod.node.learner.storage.CopyCheck";
     private static final int DAMAGED = 3;
@@ -85,26 +84,17 @@ public final class BackupCheck {
         return backup.note();
     }
 
-    /** Returns whether the learner's program is installed here, which {@link #requireReadable} needs. */
-    static boolean canRead() {
-        try {
-            var _ = classPath();
-            return true;
-        } catch (CommandFailure _) {
-            return false;
-        }
-    }
-
     private static String classPath() {
         return Installation.current().classPath(NodeType.LEARNER, null);
     }
 
-    /** Checks a backup as {@link #requireWhole} does, but always with the learner's program. */
-    static BackupNote requireReadable(Backup backup, String called, Progress progress) throws IOException {
-        if (!canRead()) {
-            throw new CommandFailure(ExitStatus.FAILED, called
-                    + " lists no checksums, so only the learner's program can "
-                    + "check it, and that program is not installed here");
+    /** Has the learner's program read a backup whose note has no checksums. */
+    private static BackupNote requireReadable(Backup backup, String called, Progress progress) throws IOException {
+        try {
+            var _ = classPath();
+        } catch (CommandFailure e) {
+            throw new CommandFailure(ExitStatus.FAILED, called + " lists no checksums, so only the learner's program"
+                    + " can check it, and that program is not installed here", e);
         }
         Matcher held;
         try (var _ = progress.during(() -> "reading the backup")) {

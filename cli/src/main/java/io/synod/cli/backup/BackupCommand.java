@@ -15,7 +15,6 @@ import io.synod.cli.shared.Progress;
 import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
-import io.synod.retention.Holding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -137,9 +136,8 @@ public final class BackupCommand extends Subcommand {
                 OnSignal _ = OnSignal.undo(copy::close)) {
             directory.prepare();
             tried = copy;
-            Holding stated = holdings.statedAt(rest);
-            BackupNote offered = copy.take(stated != null && (isLast || !stated.holes().isEmpty()));
-            Gathered gathered = gather(directory, copy, offered, rest, holdings);
+            BackupNote offered = copy.take(isLast || holdings.hasHoles(rest));
+            Gathered gathered = gather(directory, copy, offered, holdings);
             BackupNote note = gathered.note().withTopology(shape);
             BackupOverwrite overwrite = gathered.overwrite();
             if (overwrite.loss() != Loss.NOTHING) {
@@ -171,24 +169,11 @@ public final class BackupCommand extends Subcommand {
     }
 
     /** Gathers a new backup. If the backup may not replace the former one, its files are deleted. */
-    private Gathered gather(BackupDirectory directory, LearnerCopy copy, BackupNote offered, JsonCalls rest,
-            ReportedLogs holdings) throws IOException {
+    private Gathered gather(BackupDirectory directory, LearnerCopy copy, BackupNote offered, ReportedLogs holdings)
+            throws IOException {
         Cut cut = requireAllowed(directory, offered, holdings);
         try {
-            Backup gathered = copy.gather(offered, directory.learner(), directory.beginGathering());
-            BackupNote note;
-            if (LearnerCopy.isChecked(offered)) {
-                note = gathered.note();
-            } else if (BackupCheck.canRead()) {
-                note = BackupCheck.requireReadable(gathered, "the copy of " + rest.name(), progress);
-                // An earlier build does not say where its log begins, so that is known only now.
-                cut = requireAllowed(directory, note, holdings);
-            } else {
-                progress.line(rest.name()
-                        + " runs an earlier version, which does not check its copy, and the learner's program"
-                        + " is not installed here to do that: upgrade the learner");
-                note = gathered.note().withoutFiles();
-            }
+            BackupNote note = copy.gather(offered, directory.learner(), directory.beginGathering()).note();
             return new Gathered(note, directory.replacementBy(note, cut), cut);
         } catch (IOException | RuntimeException e) {
             try {

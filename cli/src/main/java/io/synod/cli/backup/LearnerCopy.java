@@ -66,9 +66,9 @@ final class LearnerCopy implements AutoCloseable {
 
     /**
      * Asks the learner to make the copy.
-     * @param withHoles whether a copy with holes will do; a learner of 0.5.0 refuses that parameter
      *
-     * @return the learner's description of the copy; an earlier build leaves the checksums empty
+     * @param withHoles whether a copy with holes will do
+     * @return the learner's description of the copy
      */
     BackupNote take(boolean withHoles) {
         try (var _ = progress.during(() -> "the learner checks its new files")) {
@@ -111,10 +111,13 @@ final class LearnerCopy implements AutoCloseable {
 
     private BackupNote note(BackupManifest copy) {
         Map<String, FileSum> files = new TreeMap<>();
-        for (BackupFile file : copy.files()) {
-            files.put(file.path(), new FileSum(file.bytes(), Objects.toString(file.sha256(), "")));
-        }
         try {
+            for (BackupFile file : copy.files()) {
+                if (file.sha256() == null) {
+                    throw new IllegalArgumentException("it lists no checksum of " + file.path());
+                }
+                files.put(file.path(), new FileSum(file.bytes(), file.sha256()));
+            }
             if (!files.containsKey(BackupLayout.IDENTITY)) {
                 throw new IllegalArgumentException("it lists no " + BackupLayout.IDENTITY);
             }
@@ -128,11 +131,6 @@ final class LearnerCopy implements AutoCloseable {
         }
     }
 
-    /** Returns whether the learner has read its copy and has given a checksum for each file. Earlier builds do not. */
-    static boolean isChecked(BackupNote offered) {
-        return offered.files().values().stream().noneMatch(sum -> sum.sha256().isEmpty());
-    }
-
     /**
      * Gathers all files of the copy. A file is downloaded only if the former backup has no identical file.
      *
@@ -142,7 +140,6 @@ final class LearnerCopy implements AutoCloseable {
      * @return the backup in {@code target}, whose note is not written yet
      */
     Backup gather(BackupNote offered, Path former, Path target) throws IOException {
-        Map<String, FileSum> files = new TreeMap<>();
         Backup present = Backup.readIfSound(former);
         for (Path folder : offered.files().keySet().stream().map(file -> target.resolve(file).getParent()).distinct()
                 .toList()) {
@@ -154,29 +151,21 @@ final class LearnerCopy implements AutoCloseable {
                 Path to = target.resolve(file.getKey());
                 Path before = former.resolve(file.getKey());
                 FileSum sum = file.getValue();
-                if (sum.sha256().isEmpty()) {
-                    sum = fetch(file.getKey(), sum, to);
-                    // The former backup may be kept, and then takes room only for the files that differ.
-                    reuse(before, sum, to);
-                } else if (present != null && present.vouchesFor(file.getKey(), sum) && link(before, to)) {
+                if (present != null && present.vouchesFor(file.getKey(), sum) && link(before, to)) {
                     durable.add(to);
                 } else if (!reuse(before, sum, to)) {
                     fetch(file.getKey(), sum, to);
                 }
-                files.put(file.getKey(), sum);
                 done.addAndGet(sum.bytes());
             }
         }
-        return new Backup(target,
-                new BackupNote(offered.cluster(), offered.learner(), offered.continues(), offered.first(), files)
-                        .withHoles(offered.holes()));
+        return new Backup(target, offered);
     }
 
     private static boolean reuse(Path before, FileSum sum, Path to) throws IOException {
         if (!Files.isRegularFile(before, LinkOption.NOFOLLOW_LINKS) || !sum.difference(before).isEmpty()) {
             return false;
         }
-        Files.deleteIfExists(to);
         if (!link(before, to)) {
             Files.copy(before, to);
         }
@@ -207,7 +196,7 @@ final class LearnerCopy implements AutoCloseable {
         return sum;
     }
 
-    private FileSum fetch(String file, FileSum listed, Path to) throws IOException {
+    private void fetch(String file, FileSum listed, Path to) throws IOException {
         FileSum came;
         try {
             came = download(file, to);
@@ -221,13 +210,12 @@ final class LearnerCopy implements AutoCloseable {
             throw new CommandFailure(ExitStatus.FAILED, file + " came with " + came.bytes() + " bytes of "
                     + listed.bytes() + "; the former backup is unchanged");
         }
-        if (!listed.sha256().isEmpty() && !came.equals(listed)) {
+        if (!came.equals(listed)) {
             throw new CommandFailure(ExitStatus.FAILED,
                     file + " came with other bytes than the learner has listed; the former backup is unchanged."
                             + " If that happens again, take the copy of another learner");
         }
         travelled += came.bytes();
-        return came;
     }
 
     /** Returns the gathered files that need no sync, since the former backup has made them durable. */

@@ -1,6 +1,5 @@
 package io.synod.cli.backup;
 
-import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeView;
 import io.synod.learner.view.LearnerView;
 import io.synod.protocol.Levels;
@@ -13,8 +12,6 @@ sealed interface ReportedLog {
     enum Untold implements ReportedLog {
         /** The learner has no disk. */
         IN_MEMORY,
-        /** The learner runs a version before 0.4.0. */
-        EARLIER_VERSION,
         /** The learner is down, hangs or answers with an error, so it may have any part of the log. */
         UNHEARD
     }
@@ -26,16 +23,12 @@ sealed interface ReportedLog {
      */
     record Stored(Holding holding, boolean isInLog) implements ReportedLog {}
 
-    /**
-     * Returns what a learner states in its view, or else an {@linkplain EstimatedHoldings estimate}.
-     *
-     * @param firstOnDisk the first instance of the learner's copy; 1 if it has made none
-     */
-    static ReportedLog of(NodeView view, JsonCalls learner, long firstOnDisk) {
+    /** Returns what a learner states in its view. */
+    static ReportedLog of(NodeView view) {
         Holding stated = view.holding();
         LearnerView role = view.learner();
         if (stated == null) {
-            return EstimatedHoldings.at(learner, firstOnDisk);
+            return Untold.UNHEARD;
         }
         return stated.hasDisk() ? new Stored(stated, role != null && role.level() >= Levels.RETENTION)
                 : Untold.IN_MEMORY;

@@ -14,6 +14,7 @@ import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
 import io.synod.retention.Holding;
 import io.synod.retention.Retention;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -33,6 +34,8 @@ final class ReportedLogs {
         WHOLE, LOSES_NOTHING, UNSURE, SHORT
     }
 
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(4);
+
     private final Roster roster;
     private final ServiceCalls calls;
     private final Map<NodeId, ReportedLog> held = new LinkedHashMap<>();
@@ -42,8 +45,7 @@ final class ReportedLogs {
         this.roster = roster;
         this.calls = calls;
         for (NodeResponse learner : roster.learners()) {
-            held.put(learner.node(), learner.isSilent() ? Untold.UNHEARD
-                    : ReportedLog.of(learner.view(), new JsonCalls(learner, calls), 1));
+            held.put(learner.node(), ReportedLog.of(learner.view()));
         }
     }
 
@@ -65,11 +67,10 @@ final class ReportedLogs {
         return held.getOrDefault(learner.node(), Untold.UNHEARD);
     }
 
-    /** Returns the holding that a learner has stated; null if its version states none. */
-    @Nullable
-    Holding statedAt(JsonCalls learner) {
+    /** Returns whether a learner has stated that its log has holes. */
+    boolean hasHoles(JsonCalls learner) {
         return roster.learners().stream().filter(one -> new JsonCalls(one, calls).name().equals(learner.name()))
-                .findFirst().map(one -> one.view().holding()).orElse(null);
+                .anyMatch(one -> !holes(of(one)).isEmpty());
     }
 
     private static InstanceRanges holes(ReportedLog log) {
@@ -90,9 +91,7 @@ final class ReportedLogs {
         }
         Cut cut = cut(holding);
         if (cut == Cut.POLICY) {
-            // A learner of 0.5.0 may still serve from its memory what a limit of its own has cut from its disk.
-            return holding instanceof Stored stored && first(stored) == 1 && isAtOwnLimit(stored)
-                    ? Fit.LOSES_NOTHING : Fit.WHOLE;
+            return Fit.WHOLE;
         }
         if (former == null || first(holding) <= former.first()) {
             return Fit.LOSES_NOTHING;
@@ -110,7 +109,7 @@ final class ReportedLogs {
         }
         for (NodeResponse learner : roster.learners()) {
             if (isSourceOf(copy, learner) && !learner.isSilent()) {
-                ReportedLog now = askAgain(new JsonCalls(learner, calls), copy.first());
+                ReportedLog now = askAgain(new JsonCalls(learner, calls));
                 held.put(learner.node(), now);
                 // A learner that begins before its copy has taken those instances back since.
                 return first(now) < copy.first() ? Cut.NOT_POLICY : cut(now);
@@ -119,15 +118,13 @@ final class ReportedLogs {
         return Cut.NOT_POLICY;
     }
 
-    private static ReportedLog askAgain(JsonCalls learner, long firstOnDisk) {
-        JsonCalls.Answer answer = learner.tryGet("/actuator/paxos", EstimatedHoldings.ANSWER_MAX);
-        return answer.status() == 0 ? Untold.UNHEARD
-                : ReportedLog.of(new NodeView(answer.body()), learner, firstOnDisk);
+    private static ReportedLog askAgain(JsonCalls learner) {
+        return ReportedLog.of(new NodeView(learner.tryGet("/actuator/paxos", ANSWER_MAX).body()));
     }
 
     private Cut cut(ReportedLog log) {
         if (!(log instanceof Stored stored)) {
-            return log == Untold.EARLIER_VERSION ? Cut.PRESUMED_POLICY : Cut.NOT_POLICY;
+            return Cut.NOT_POLICY;
         }
         Holding holding = stored.holding();
         if (holding.first() <= 1) {
@@ -156,7 +153,7 @@ final class ReportedLogs {
                         && (!reach.has(kind) || reach.get(kind) > own.get(kind)));
     }
 
-    /** Below protocol level 5 the highest limits stand for the policy, since an upgrade makes them the policy. */
+    /** A leader of 0.7.0 may leave a log without a policy. The highest limits will become that policy. */
     private Retention policy(Stored learner) {
         if (learner.isInLog()) {
             return learner.holding().policy();

@@ -203,7 +203,7 @@ public record ClusterPlan(String name, int acceptors, int proposers, int learner
         if (continuation != null) {
             lines.add(CONTINUES + "=" + continuation);
         }
-        // The oldest level is the default for a log that continues another, and version 0.2 refuses the property.
+        // The oldest level is the default for a log that continues another.
         if (formingLevel != null && (continuation == null || formingLevel > Levels.OLDEST)) {
             lines.add(FORMING_LEVEL + "=" + formingLevel);
         }

@@ -135,7 +135,6 @@ public final class StartCommand extends Subcommand {
         try {
             LocalCluster cluster = new LocalCluster(installation, directory, plan, archive);
             StartUp startUp = new StartUp(directory, plan, cluster, progress, timeoutSeconds);
-            startUp.requireKnownProtocol();
             startUp.startMissing(missing);
             return startUp.awaitVotes(missing);
         } catch (CommandFailure e) {

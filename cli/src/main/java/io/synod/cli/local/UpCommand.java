@@ -148,18 +148,15 @@ public final class UpCommand extends Subcommand {
             List<String> losses = RetentionClient.losses(learners);
             losses.forEach(progress::line);
             RetentionStatus status = Objects.requireNonNull(learners.getFirst().status());
-            boolean isInLog = status.inLog();
             String before = directory.retentionOption();
-            // Earlier versions left no note, so the option may be a script's that is older than an operator's order.
+            // Without a note, the option may be a script's that is older than an operator's order.
             boolean isRepeated = before == null ? !status.ordered().isEmpty() : before.equals(limits.toString());
-            if (!losses.isEmpty() && (!isInLog || isRepeated || !RetentionClient.dropsNothingNow(learners))) {
-                progress.line(data.hint("The retention is not lowered; " + (isInLog ? "" : "after ./synod upgrade, ")
-                        + "./synod retention set " + limits + " does it."));
-            } else if (isInLog) {
+            if (!losses.isEmpty() && (isRepeated || !RetentionClient.dropsNothingNow(learners))) {
+                progress.line(data.hint("The retention is not lowered; ./synod retention set " + limits
+                        + " does it."));
+            } else {
                 progress.line("The cluster keeps "
                         + (isRepeated ? status : client.set(learners, limits, !losses.isEmpty())).limits() + ".");
-            } else {
-                progress.line("Below protocol level 5, --retention applies only to the learners started now.");
             }
         } catch (CommandFailure e) {
             progress.line("--retention may not be in effect: " + e.getMessage());

@@ -76,10 +76,6 @@ final class ConsumerAdmin {
 
     private JsonCalls.Answer existing(String consumer) {
         JsonCalls.Answer answer = state(consumer);
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-            throw new CommandFailure(ExitStatus.REFUSED,
-                    learner.name() + " runs a version without owners of consumers: upgrade all servers");
-        }
         // A consumer that was claimed exists before it has a position, and only the list tells that.
         if (requireOk(answer).as(ConsumerOwnership.class).position() == null && get(PATH).as(ConsumerList.class)
                 .consumers().stream().noneMatch(one -> one.name().equals(consumer))) {
@@ -218,10 +214,6 @@ final class ConsumerAdmin {
     }
 
     private JsonCalls.Answer requireOk(JsonCalls.Answer answer) {
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-            throw new CommandFailure(ExitStatus.REFUSED,
-                    learner.name() + " runs a version without consumers: upgrade all servers");
-        }
         if (!answer.isOk()) {
             throw new CommandFailure(answer.status() == HttpURLConnection.HTTP_GONE ? ExitStatus.GONE
                     : TrimCommand.status(answer.status()), answer.problem());

@@ -11,7 +11,6 @@ import io.synod.cli.shared.OutputFormat;
 import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.property.Ranges;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -89,11 +88,7 @@ public final class ErasuresCommand extends Subcommand {
             return answer.as(ErasureList.class);
         }
         throw new CommandFailure(answer.status() / 100 == 4 ? ExitStatus.REFUSED : ExitStatus.FAILED,
-                rest.name() + " lists no erasures: " + switch (answer.status()) {
-                    case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_BAD_METHOD ->
-                            "it is older than 0.5.0; --learner asks another";
-                    default -> answer.problem();
-                });
+                rest.name() + " lists no erasures: " + answer.problem());
     }
 
     private String lineOf(ErasureList.Item erasure, String log) {

@@ -68,8 +68,7 @@ public final class RetentionCommand extends Subcommand {
         List<Told> learners = client.ask(limits);
         RetentionStatus status = Objects.requireNonNull(learners.getFirst().status());
         if (action == Action.SET) {
-            // Below level 5 the learner refuses the change, and says why.
-            print(client.set(learners, limits, !status.inLog() || isLoweringConfirmed(learners)), List.of());
+            print(client.set(learners, limits, isLoweringConfirmed(learners)), List.of());
         } else {
             print(status, learners);
         }
@@ -114,8 +113,7 @@ public final class RetentionCommand extends Subcommand {
 
     private static void explain(RetentionStatus status, PrintWriter out) {
         if (!status.inLog()) {
-            out.println("Below protocol level 5 each learner has its own limits, which paxos.learner.retention raises."
-                    + " After 'synod upgrade', 'synod retention set' changes them for all.");
+            out.println("The log has no policy until its leader has raised the protocol level. Try again then.");
             return;
         }
         out.println("The cluster keeps " + status.limits() + ".");

@@ -84,7 +84,7 @@ final class RemoteNewLog {
      * @return the members, once they take values
      */
     Roster fromLearners(List<Integer> emptied, int level) {
-        keepLevel(level);
+        order.put("level", level);
         Function<NodeResponse, String> data = member -> emptied.contains(member.node().id()) ? "none" : "own";
         members.forEach(member -> step(member, "check", data, "nothing was changed"));
         return begin(data);
@@ -117,7 +117,7 @@ final class RemoteNewLog {
         for (NodeResponse learner : learners) {
             try (var _ = progress.during(() -> learner.node() + " reads the backup")) {
                 StagedLevel staged = step(learner, "stage", data, "nothing was changed").as(StagedLevel.class);
-                // An earlier version names no level, and each learner knows of its own erasures.
+                // Each learner knows of its own erasures.
                 if (staged.raised() && staged.level() > level) {
                     progress.line(BackupCheck.LEVEL_RAISED);
                 }
@@ -125,29 +125,9 @@ final class RemoteNewLog {
                 progress.line(learner.node() + " has the backup, and has read it");
             }
         }
-        keepLevel(level);
+        order.put("level", level);
         lastCheck.run();
         return begin(data);
-    }
-
-    /**
-     * Sets the protocol level of the new log. All acceptors must form the log at one level, and acceptors of earlier
-     * releases cannot be given a level.
-     */
-    private void keepLevel(int level) {
-        List<NodeId> older = members.stream()
-                .filter(member -> member.view().highestLevel() < Math.max(level, Levels.BOUND))
-                .map(NodeResponse::node).toList();
-        if (!older.isEmpty() && level >= Levels.BOUND) {
-            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: the log is at protocol level " + level
-                    + ", which " + older + " cannot speak; replace them by the present version first");
-        }
-        List<NodeId> deaf = older.stream().filter(node -> node.type().hosts(RoleType.ACCEPTOR)).toList();
-        order.put("level", deaf.isEmpty() ? level : Levels.OLDEST);
-        if (!deaf.isEmpty() && level > Levels.OLDEST) {
-            progress.line(deaf + " are of an earlier version, which does not keep the protocol level;"
-                    + " run 'synod upgrade' before applications write to the new log.");
-        }
     }
 
     private void upload(JsonCalls learner, Path backup, String file, FileSum sum) {
@@ -188,7 +168,7 @@ final class RemoteNewLog {
     private static void require(JsonCalls rest, JsonCalls.Answer answer, String otherwise) {
         if (answer.status() == NOT_FOUND) {
             throw new CommandFailure(ExitStatus.REFUSED,
-                    rest.name() + " is embedded or of an earlier version, and begins"
+                    rest.name() + " is embedded, and begins"
                             + " a new log only by hand (docs/operate/recovery.md,"
                             + " docs/operate/backup.md); " + otherwise);
         }

@@ -13,10 +13,10 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import io.synod.retention.Census;
 import io.synod.retention.Holding;
-import io.synod.retention.Retention;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -180,7 +180,8 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
 
     /** The furthest learner need not have the start of the log, and the other learners may end before it begins. */
     private List<String> gaps() {
-        Census census = new Census(learners().stream().map(SurvivingLog::holding).toList(), 0, 0);
+        Census census = new Census(
+                learners().stream().map(learner -> learner.view().holding()).filter(Objects::nonNull).toList(), 0, 0);
         InstanceRanges lacked = InstanceRanges.of(1, census.kept().isEmpty() ? 0 : census.kept().last())
                 .minus(census.sound());
         InstanceRanges damaged = census.holdings().stream().map(Holding::holes)
@@ -194,21 +195,13 @@ record SurvivingLog(ClusterState state, List<Integer> lostAcceptors, List<Intege
         return lines;
     }
 
-    /** A learner of 0.5.0 or earlier states no holding, and at most its first instance. */
-    private static Holding holding(ServiceState learner) {
-        Holding stated = learner.view().holding();
-        LogSummary log = learner.view().descriptor().log();
-        return stated != null ? stated : Holding.onDisk(log == null ? 1 : Math.max(1, log.firstInstance()),
-                learner.delivered(), InstanceRanges.NONE, Retention.ALL);
-    }
-
     /** Returns the end of a learner's store; -1 if it is silent. What it reports for trims may end before a hole. */
     private static long stored(ServiceState learner) {
         Holding stated = learner.view().holding();
         return stated == null || learner.durable() < 0 ? learner.durable() : stated.last();
     }
 
-    /** Returns the remaining learners whose version can check a store on request. */
+    /** Returns the remaining learners that answer, and so can check their stores on request. */
     List<ServiceName> checkable() {
         return learners().stream().filter(learner -> learner.view().holding() != null)
                 .map(ServiceState::name).toList();

@@ -1,6 +1,5 @@
 package io.synod.cli.remote;
 
-import io.synod.answer.JsonDoc;
 import io.synod.answer.ProblemType;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
@@ -25,7 +24,7 @@ import tools.jackson.databind.node.MissingNode;
  * <ul>
  * <li>A member that the record lacks is ignored.
  * <li>A component whose member is absent or has another form is null if it is {@code @Nullable}. Otherwise it is zero,
- *     false (but see {@link JsonDoc#trueIfAbsent}), empty, an unknown id, or a record of such values.
+ *     false, empty, an unknown id, or a record of such values.
  * <li>An enum is null unless this version knows its constant, and a record is null if it refuses its values.
  * <li>A component of the type {@code Object} gets its {@link JsonNode}.
  * </ul>
@@ -153,7 +152,7 @@ public final class AnswerReader {
     private static @Nullable Object absent(RecordComponent component) {
         Class<?> type = component.getType();
         if (type == boolean.class) {
-            return isTrueIfAbsent(component);
+            return false;
         }
         if (type.isPrimitive()) {
             return ofNumber(0, type);
@@ -165,15 +164,5 @@ public final class AnswerReader {
             return record(MissingNode.getInstance(), type);
         }
         return type == String.class ? "" : type == List.class ? List.of() : type == Map.class ? Map.of() : null;
-    }
-
-    private static boolean isTrueIfAbsent(RecordComponent component) {
-        try {
-            JsonDoc doc =
-                    component.getDeclaringRecord().getDeclaredField(component.getName()).getAnnotation(JsonDoc.class);
-            return doc != null && doc.trueIfAbsent();
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("a record has a field for each component", e);
-        }
     }
 }

@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /**
  * The outcome of having a learner deliver all that was acknowledged anywhere. A read that follows at that learner is
- * linearizable, whichever version the learner runs.
+ * linearizable.
  *
  * @param answer what the learner has said
  */

@@ -137,7 +137,7 @@ public final class JsonCalls {
      */
     public Answer getLocal(String path, Duration wait) throws IOException {
         Answer answer = get(path + "&linearizable=false", wait);
-        // Where an earlier version lacks the parameter, its read asks no quorum.
+        // Version 0.7.0 lacks the parameter for erasures, and asks no quorum there.
         return answer.status() == HttpURLConnection.HTTP_BAD_REQUEST && answer.problem().contains("'linearizable'")
                 ? get(path, wait) : answer;
     }

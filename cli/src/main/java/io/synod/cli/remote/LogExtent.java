@@ -10,7 +10,7 @@ import java.nio.LongBuffer;
 import java.time.Duration;
 
 /**
- * What a learner of 0.5.0 or later tells any token about its log.
+ * What a learner tells any token about its log.
  *
  * @param firstInstance the first instance that the learner retains
  * @param valueBytesMax the size of the largest value that the learner passes on

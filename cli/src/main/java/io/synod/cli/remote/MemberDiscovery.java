@@ -1,7 +1,6 @@
 package io.synod.cli.remote;
 
 import io.synod.answer.NodeDescriptor.MembersInfo;
-import io.synod.answer.NodeDescriptor.PeerInfo;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.PaxosProperties;
@@ -205,12 +204,9 @@ final class MemberDiscovery {
                         && told.getValue().equals(inFile.udp().toString()));
     }
 
-    /**
-     * Returns where a node sends a member's datagrams; null if it does not say. Earlier versions list only their peers.
-     */
+    /** Returns where a node sends a member's datagrams; null if it does not say. */
     static @Nullable PeerAddress addressIn(NodeView view, NodeId node) {
-        String address = view.members().addresses().getOrDefault(node.toString(), view.descriptor().peers().stream()
-                .filter(peer -> peer.node().equals(node.toString())).map(PeerInfo::configured).findAny().orElse(""));
+        String address = view.members().addresses().getOrDefault(node.toString(), "");
         return address.isEmpty() ? null : PeerAddress.parse(address);
     }
 

@@ -231,8 +231,6 @@ public final class MembersCalls {
         throw switch (answer.status()) {
             case GATEWAY_TIMEOUT ->
                     new CommandFailure(ExitStatus.UNKNOWN, answer.problem() + "; 'synod members' says who leads");
-            case 404 -> new CommandFailure(ExitStatus.REFUSED,
-                    rest.name() + " leads and cannot hand over: that takes version 0.4.0 and 'synod upgrade'");
             default -> new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED,
                     "the leader has not handed over: " + answer.problem());
         };

@@ -96,13 +96,13 @@ public final class NodeView {
         return learner;
     }
 
-    /** Returns null without a learner, and for a learner of a version before 0.6.0. */
+    /** Returns null without a learner. */
     public @Nullable Holding holding() {
         HistoryStatus history = descriptor.history();
         return history == null ? null : HoldingLines.read(history.holding().iterator());
     }
 
-    /** Returns null without a learner, and for a learner in memory or of a version before 0.6.0. */
+    /** Returns null without a learner, and for a learner in memory. */
     public HistoryStatus.@Nullable ScrubStatus scrub() {
         HistoryStatus history = descriptor.history();
         return history == null ? null : history.scrub();

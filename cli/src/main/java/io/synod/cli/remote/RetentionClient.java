@@ -50,8 +50,7 @@ public record RetentionClient(Roster roster, ServiceCalls calls) {
                 JsonCalls.Answer answer = learner.get("/api/retention" + query, ANSWER_MAX);
                 hasAnswer = true;
                 all.add(answer.isOk() ? new Told(learner, name, answer.as(RetentionStatus.class), "")
-                        : new Told(learner, name, null, answer.status() == HttpURLConnection.HTTP_NOT_FOUND
-                                ? "it runs an earlier version; upgrade all servers" : answer.problem()));
+                        : new Told(learner, name, null, answer.problem()));
             } catch (IOException _) {
                 all.add(new Told(learner, name, null, "it does not answer"));
             }

@@ -204,8 +204,7 @@ public final class Roster {
             return keys == null && isPlain;
         }
         String sending = KeyFile.fingerprints(keys.ring()).getFirst();
-        // Earlier versions give no fingerprints.
-        return ring.fingerprints().isEmpty() || ring.fingerprints().contains(sending);
+        return ring.fingerprints().contains(sending);
     }
 
     /**

@@ -54,7 +54,7 @@ final class RepairedCluster {
     /** Returns the learners but those in memory, unless there are no others. It returns at least one. */
     List<NodeResponse> learners() {
         List<NodeResponse> onDisk = roster.with(RoleType.LEARNER).stream()
-                .filter(one -> one.view().descriptor().history() == null || one.view().scrub() != null).toList();
+                .filter(one -> !one.hasView() || one.view().scrub() != null).toList();
         return onDisk.isEmpty() ? List.of(roster.learner(null)) : onDisk;
     }
 
@@ -65,9 +65,8 @@ final class RepairedCluster {
                     learner.node() + " " + learner.answer().problem() + JsonCalls.hint(learner.answer().status()));
         }
         return learner.view().scrub() != null ? null
-                : new CommandFailure(ExitStatus.REFUSED, learner.node() + (learner.view().descriptor().history() == null
-                        ? " runs a version before 0.6.0, which can neither scrub nor repair: upgrade it"
-                        : " keeps its log in memory (paxos.learner.storage), so it has no store to scrub or repair"));
+                : new CommandFailure(ExitStatus.REFUSED, learner.node()
+                        + " keeps its log in memory (paxos.learner.storage), so it has no store to scrub or repair");
     }
 
     /** @throws CommandFailure unless the answer is a success */

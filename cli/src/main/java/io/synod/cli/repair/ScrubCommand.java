@@ -101,9 +101,8 @@ public final class ScrubCommand extends Subcommand {
         try {
             JsonCalls.Answer answer = calls.ask("/actuator/scrub/node", "{}", RepairedCluster.ANSWER_MAX);
             if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-                err().println(
-                        calls + " checks no acceptor's store and no write-ahead log: it runs a version before 0.7.0,"
-                                + " or does not expose the endpoint scrub");
+                err().println(calls + " checks no acceptor's store and no write-ahead log: it does not expose the"
+                        + " endpoint scrub");
             } else {
                 var _ = RepairedCluster.require(calls, answer);
             }

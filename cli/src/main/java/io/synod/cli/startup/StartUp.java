@@ -72,25 +72,7 @@ public final class StartUp {
         Installation installation = Installation.current();
         ClassArchive archive = ClassArchive.prepare(installation, progress);
         LocalCluster cluster = new LocalCluster(data, new ServiceLaunch(installation, data, plan, archive, retention));
-        StartUp startUp = new StartUp(data, plan, cluster, progress, secondsMax);
-        startUp.requireKnownProtocol();
-        return startUp;
-    }
-
-    /**
-     * Checks that the services to be started can work with the running services.
-     *
-     * @throws CommandFailure as {@link ClusterState#requireKnownProtocol} does
-     */
-    public void requireKnownProtocol() {
-        ClusterState now;
-        try {
-            now = ClusterState.read(data, plan, http);
-        } catch (CommandFailure _) {
-            // Without a token the services do not answer, but others can still be started.
-            return;
-        }
-        now.requireKnownProtocol();
+        return new StartUp(data, plan, cluster, progress, secondsMax);
     }
 
     /** Starts all services of the cluster, and waits until the cluster takes values. */

@@ -9,8 +9,6 @@ import io.synod.cli.cluster.ServiceProcess;
 import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.NodeView;
 import io.synod.cli.remote.Roster;
-import io.synod.cli.shared.CommandFailure;
-import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.TextTable;
 import io.synod.health.ClusterReport;
 import io.synod.health.ServiceReport;
@@ -121,20 +119,6 @@ public record ClusterState(List<ServiceState> services, Quorums quorums, List<Se
     /** Returns the members with a role. */
     public List<ServiceState> with(RoleType role) {
         return services.stream().filter(service -> service.report().hosts(role)).toList();
-    }
-
-    /**
-     * Checks that this build can work with the running processes. Versions after 0.1 check each other through their
-     * datagrams.
-     *
-     * @throws CommandFailure if a process names no protocol level, as in version 0.1
-     */
-    public void requireKnownProtocol() {
-        services.stream().filter(ServiceState::namesNoProtocol).findFirst().ifPresent(service -> {
-            throw new CommandFailure(ExitStatus.REFUSED, service.name()
-                    + " runs an earlier version of Synod, which this one cannot work with:"
-                    + " end the whole cluster by ./synod stop, then ./synod up continues with its data");
-        });
     }
 
     /** Returns the highest instance up to which some process knows that all instances are decided. */

@@ -112,11 +112,6 @@ public record ServiceState(ServiceName name, @Nullable ServiceProcess process, S
         return name.type() != NodeType.CLIENT ? view.learner() : client == null ? null : client.learner();
     }
 
-    /** Returns whether the process answers without naming the protocol levels that it speaks. */
-    boolean namesNoProtocol() {
-        return !view.node().role().isEmpty() && view.node().levels() == null;
-    }
-
     /** Returns the highest protocol level that the process speaks; 0 if it does not say. */
     public int highestLevel() {
         return view.highestLevel();
@@ -124,10 +119,9 @@ public record ServiceState(ServiceName name, @Nullable ServiceProcess process, S
 
     /** Returns the protocol level that the learner's log has reached. */
     public int logLevel() {
-        // Earlier versions name neither level.
-        int spoken = view.cluster().level() == 0 ? Levels.OLDEST : view.cluster().level();
+        int spoken = view.cluster().level();
         LearnerView learner = learner();
-        int read = learner == null || learner.level() == 0 ? spoken : learner.level();
+        int read = learner == null ? spoken : learner.level();
         return Levels.ofNewLog(read, spoken, membership());
     }
 

@@ -91,9 +91,7 @@ final class ImportChecks {
                 JsonCalls.Answer answer = learner.get("/api/retention", ANSWER_MAX);
                 if (answer.isOk()) {
                     RetentionStatus status = answer.as(RetentionStatus.class);
-                    Long held = status.retainedBytes();
-                    return new RetentionRoom(status,
-                            Math.max(reportedBytes, held == null ? estimatedBytes(learner) : held));
+                    return new RetentionRoom(status, Math.max(reportedBytes, status.retainedBytes()));
                 }
                 problem = answer.problem();
             } catch (IOException e) {
@@ -102,16 +100,6 @@ final class ImportChecks {
         }
         bar.line("synod: it is not checked whether the log's retention keeps this import: " + problem);
         return null;
-    }
-
-    /**
-     * A learner before 0.7.0 tells its size only in its report, which a connection does not get. But it says what the
-     * shortest age would drop, which is all up to the newest snapshot.
-     */
-    private static long estimatedBytes(JsonCalls learner) throws IOException {
-        RetentionStatus.Lowering all =
-                learner.get("/api/retention?age=1s", ANSWER_MAX).as(RetentionStatus.class).lowering();
-        return all == null ? 0 : all.bytes();
     }
 
     /** Returns the first instance that any learner has; empty if none tells. */

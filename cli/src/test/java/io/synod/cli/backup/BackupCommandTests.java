@@ -3,7 +3,10 @@ package io.synod.cli.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.cli.SynodCommand;
-import io.synod.cli.log.StubReader;
+import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.Levels;
+import io.synod.retention.Holding;
+import io.synod.retention.Retention;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -67,6 +70,10 @@ class BackupCommandTests {
     @BeforeEach
     void makeAFirstBackup() throws IOException {
         learner = new BackupLearner();
+        // The policy limits the age, and the learner does not know the age of its log.
+        learner.serve("/actuator/health", () -> 200, () -> "{}");
+        learner.serve("/actuator/paxos", () -> 200, () -> BackupLearner.view(Holding.onDisk(learner.first, 500,
+                InstanceRanges.NONE, new Retention(Long.MAX_VALUE, Long.MAX_VALUE, 1_000)), Levels.OWN.highest()));
         learner.files
                 .putAll(Map.of(IDENTITY, "store 1", SORTED, "instances 1 to 100", CURRENT, "manifest 1", CHECKPOINT,
                         "balance 12"));
@@ -320,72 +327,6 @@ class BackupCommandTests {
         learner.files.put("../outside", "anything");
         assertThat(backup().err()).contains("names the file '../outside'");
         assertThat(target().resolve("outside")).doesNotExist();
-    }
-
-    @Test
-    void aCopyThatNobodyHasReadGetsNoChecksumsAndDisplacesNothing() throws IOException {
-        learner.checks = false;
-        learner.continues = "00000000000000aa:500";
-        learner.files.putAll(Map.of(IDENTITY, "store 2", SORTED, "instances 400 to 500"));
-
-        Result result = backup();
-
-        assertThat(result.exit()).isZero();
-        assertThat(result.err()).contains("upgrade the learner", KEPT);
-        assertThat(held(target())).isEqualTo(learner.files);
-        assertThat(held(target().resolve(KEPT))).isEqualTo(former);
-        assertThat(verify(target().resolve(KEPT)).exit()).isZero();
-        assertThat(verify(target()).exit()).isEqualTo(1);
-        assertThat(verify(target()).err()).contains("only the learner's program can check it");
-    }
-
-    @Test
-    void copiesThatNobodyHasReadShareTheirEqualFilesAndAreKeptOnlyIfTheyDiffer() throws IOException {
-        learner.checks = false;
-        assertThat(backup().exit()).isZero();
-        assertThat(backup().exit()).isZero();
-        assertThat(entries()).containsExactly("backup.lock", KEPT, "learner");
-
-        learner.files.put(CURRENT, "manifest 2");
-        assertThat(backup().exit()).isZero();
-
-        Path kept = target().resolve(KEPT + "-2");
-        assertThat(held(kept)).isEqualTo(former);
-        assertThat(held(target())).isEqualTo(learner.files);
-        assertThat(Files.isSameFile(kept.resolve("learner/" + SORTED), target().resolve("learner/" + SORTED))).isTrue();
-    }
-
-    @Test
-    void theCopyOfAnEarlierLearnerIsFetchedWholeAndReadByTheLearnersProgram() throws IOException {
-        learner.checks = false;
-        Damage.FLIPPED.inflict(target().resolve("learner").resolve(SORTED));
-        try (StubReader _ = new StubReader(directory, "00000000000000aa 1 100", 0)) {
-            Result result = backup();
-            assertThat(result.exit()).isZero();
-            assertThat(result.err()).isEmpty();
-        }
-        assertThat(learner.fetched).containsExactlyInAnyOrderElementsOf(former.keySet());
-        assertThat(held(target())).isEqualTo(former);
-        assertThat(entries()).containsExactly("backup.lock", "learner");
-        assertThat(verify(target()).exit()).isZero();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            00000000000000aa 50 100 | 0 | 3 | in another store that begins later
-            000010.sst is corrupt   | 3 | 1 | is damaged: 000010.sst is corrupt
-            """)
-    void whatTheLearnersProgramFindsInTheCopyOfAnEarlierLearnerSparesTheFormerBackup(String says, int status, int exit,
-            String why) throws IOException {
-        learner.checks = false;
-        learner.files.putAll(Map.of(IDENTITY, "store 2", SORTED, "other instances"));
-        try (StubReader _ = new StubReader(directory, says, status)) {
-            Result result = backup();
-            assertThat(result.exit()).isEqualTo(exit);
-            assertThat(result.err()).contains(why);
-        }
-        assertThat(held(target())).isEqualTo(former);
-        assertThat(entries()).containsExactly("backup.lock", "learner");
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.synod.cli.backup;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.synod.answer.ProblemType;
+import io.synod.retention.Holding;
+import io.synod.retention.HoldingLines;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,8 +45,6 @@ final class BackupLearner implements AutoCloseable {
     /** The holes that it knows of, and those that it finds when it makes a copy. */
     volatile String holes = "";
     volatile String unnoticed = "";
-    /** Whether it lists checksums and the first instance, as earlier builds do not. */
-    volatile boolean checks = true;
     /** Is given each file's content before it is sent. */
     volatile UnaryOperator<String> sending = UnaryOperator.identity();
     /** How many of the next requests for a copy are refused because of an erasure. */
@@ -69,6 +69,13 @@ final class BackupLearner implements AutoCloseable {
     /** Answers at a further path. */
     void serve(String path, IntSupplier status, Supplier<String> body) {
         server.createContext(path, exchange -> send(exchange, status.getAsInt(), body.get()));
+    }
+
+    /** Returns the answer of a current learner at {@code /actuator/paxos}. */
+    static String view(Holding holding, int level) {
+        return """
+                {"roles": {"learner": {"state": "CURRENT", "delivered": 100, "level": %d}}, "history": %s}"""
+                .formatted(level, JSON.valueToTree(Map.of("holding", HoldingLines.of(holding))));
     }
 
     int port() {
@@ -118,13 +125,9 @@ final class BackupLearner implements AutoCloseable {
         ObjectNode answer =
                 JSON.createObjectNode().put("cluster", "orders").put("learner", id).put("continues", continues);
         ArrayNode listed = answer.putArray("files");
-        copy.forEach((path, content) -> {
-            ObjectNode file = listed.addObject().put("path", path).put("bytes", content.length());
-            if (checks) {
-                file.put("sha256", sha256(content));
-            }
-        });
-        return (checks ? answer.put("first", first).put("holes", holes) : answer).toString();
+        copy.forEach((path, content) -> listed.addObject().put("path", path).put("bytes", content.length())
+                .put("sha256", sha256(content)));
+        return answer.put("first", first).put("holes", holes).toString();
     }
 
     private static String sha256(String content) {

@@ -10,16 +10,15 @@ import io.synod.cli.SynodCommand;
 import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.InstanceRanges;
+import io.synod.protocol.Levels;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.retention.Holding;
-import io.synod.retention.HoldingLines;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Only the cluster's policy takes values out of a backup. Each of two learners holds 1 GB of the last ten days. */
 @Timeout(60)
@@ -41,42 +39,29 @@ class CutLearnerBackupTests {
     private static final String ALL = "unlimited";
     private static final int MAY_LACK = 1;
     private static final int REFUSED = 3;
-    private static final int VERSION_0_4 = 404;
-    private static final int IN_MEMORY = 409;
 
     private final class Learner {
         final BackupLearner http = new BackupLearner();
         volatile RetentionLimits own = RetentionLimits.NONE;
-        volatile int retentionStatus = 200;
-        volatile boolean hasAllInMemory;
+        volatile int viewStatus = 200;
+        volatile int level = Levels.OWN.highest();
+        volatile boolean hasDisk = true;
         volatile long givenUpThrough;
 
         Learner(int id) throws IOException {
             http.id = id;
             http.files.put(BackupLayout.IDENTITY, "store " + id);
             http.serve("/actuator/health", () -> 200, () -> "{}");
-            http.serve("/api/retention", () -> retentionStatus, () -> """
-                    {"limits": "%s", "learnerLimits": "%s", "inLog": true, "firstInstance": %d}"""
-                    .formatted(policy, own.or(policy), served()));
-            http.serve("/actuator/paxos", () -> 200, () -> """
-                    {"roles": {"learner": {"state": "CURRENT", "delivered": 100, "level": 5}}, "history": %s,
-                     "log": {"firstInstance": %d, "firstTime": "%s", "usedBytes": %d, "retentionBytes": %d}}"""
-                    .formatted(
-                            statesHoldings ? new JsonMapper().valueToTree(Map.of("holding", HoldingLines.of(holding())))
-                                    : null,
-                            served(),
-                            Instant.now().minus(Duration.ofDays(10)), 1L << 30, own.or(policy).bytes()));
+            http.serve("/actuator/paxos", () -> viewStatus, () -> viewStatus != 200 ? "{}"
+                    : BackupLearner.view(hasDisk ? holding() : Holding.inMemory(1, 100), level));
         }
 
         Holding holding() {
             return new Holding(true, http.first, 100,
                     new Holding.Lack(InstanceRanges.parse(http.holes), 0, givenUpThrough),
-                    policy.toRetention(), ChosenLimits.NONE, own.or(policy).toRetention(),
+                    (level < Levels.RETENTION ? own.or(policy) : policy).toRetention(), ChosenLimits.NONE,
+                    own.or(policy).toRetention(),
                     new ChosenLimits(Duration.ofDays(10).toMillis() + 1, (1L << 30) + 1, 101));
-        }
-
-        long served() {
-            return hasAllInMemory ? 1 : http.first;
         }
 
         void cut(long first, String ownLimits) {
@@ -90,7 +75,6 @@ class CutLearnerBackupTests {
     Path directory;
 
     private volatile RetentionLimits policy = RetentionLimits.parse("policy", ALL);
-    private volatile boolean statesHoldings;
     private final StringWriter said = new StringWriter();
     private final Learner zero;
     private final Learner one;
@@ -107,11 +91,8 @@ class CutLearnerBackupTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"unlimited, bytes=1GB, 200", "unlimited, '', 200", "age=30d, bytes=1GB, 200", "age=30d, '', 200",
-            "unlimited, '', 404", "bytes=5GB, bytes=1GB, 404"})
-    void aCutLearnerIsPassedOver(String limits, String own, int status) throws IOException {
-        zero.retentionStatus = status;
-        one.retentionStatus = status;
+    @CsvSource({"unlimited, bytes=1GB", "unlimited, ''", "age=30d, bytes=1GB", "age=30d, ''", "bytes=5GB, bytes=1GB"})
+    void aCutLearnerIsPassedOver(String limits, String own) throws IOException {
         backUpUnder(limits);
         zero.cut(50, own);
 
@@ -142,11 +123,11 @@ class CutLearnerBackupTests {
     @Test
     void aFirstBackupThatIsCutIsKeptAndBecomesWholeAgain() throws IOException {
         zero.cut(50, "bytes=1GB");
-        one.retentionStatus = 503;
+        one.viewStatus = 503;
         assertThat(backup()).isEqualTo(MAY_LACK);
         assertHolds(0, 50);
 
-        one.retentionStatus = 200;
+        one.viewStatus = 200;
         assertThat(backup()).isZero();
         assertHolds(1, 1);
     }
@@ -172,17 +153,15 @@ class CutLearnerBackupTests {
 
     @Test
     void aLearnerInMemoryIsPassedOver() throws IOException {
-        zero.retentionStatus = IN_MEMORY;
+        zero.hasDisk = false;
 
         assertThat(backup()).isZero();
         assertHolds(1, 1);
     }
 
     @ParameterizedTest
-    @CsvSource({"age=10d, '', 200", "bytes=1GB, '', 200", "instances=100, '', 200", "age=10d, bytes=1GB, 200",
-            "instances=100, bytes=5GB, 200", "bytes=1GB, '', 404"})
-    void thePolicyShortensABackupOfTheSameLearner(String limits, String own, int status) throws IOException {
-        zero.retentionStatus = status;
+    @CsvSource({"age=10d, ''", "bytes=1GB, ''", "instances=100, ''", "age=10d, bytes=1GB", "instances=100, bytes=5GB"})
+    void thePolicyShortensABackupOfTheSameLearner(String limits, String own) throws IOException {
         backUpUnder(limits);
         zero.cut(50, own);
         one.cut(40, "");
@@ -210,7 +189,7 @@ class CutLearnerBackupTests {
     void belowLevelFiveTheLimitsOfTheRemainingLearnerAreNotThePolicy() throws IOException {
         backUpUnder(ALL);
         zero.http.close();
-        one.retentionStatus = VERSION_0_4;
+        one.level = Levels.BOUND;
         one.cut(50, "bytes=1GB");
 
         assertThat(backup()).isEqualTo(REFUSED);
@@ -223,17 +202,17 @@ class CutLearnerBackupTests {
         backUpUnder("age=30d");
         zero.cut(50, "");
         one.cut(50, "");
-        one.retentionStatus = isShared ? 200 : 503;
+        one.viewStatus = isShared ? 200 : 503;
 
         assertThat(backup()).isEqualTo(isShared ? 0 : MAY_LACK);
         assertThat(Files.exists(kept())).isEqualTo(!isShared);
     }
 
     @Test
-    void anErrorIsNotTakenForAnEarlierVersion() throws IOException {
+    void aLearnerThatStatesNoHoldingShortensNoBackup() throws IOException {
         backUpUnder(ALL);
         zero.cut(50, "");
-        zero.retentionStatus = 503;
+        zero.viewStatus = 503;
 
         assertThat(backup("--learner", "0")).isEqualTo(REFUSED);
     }
@@ -248,32 +227,9 @@ class CutLearnerBackupTests {
         assertThat(backup()).isEqualTo(REFUSED);
     }
 
-    @Test
-    void whatALearnerHasOnlyInMemoryDoesNotHideItsSmallDisk() throws IOException {
-        backUpUnder(ALL);
-        zero.hasAllInMemory = true;
-        zero.cut(50, "bytes=1GB");
-
-        assertThat(backup("--learner", "0")).isEqualTo(REFUSED);
-        assertThat(backup()).isZero();
-        assertHolds(1, 1);
-    }
-
-    @Test
-    void thePolicyShortensABackupWhileTheLearnerStillHasMoreInMemory() throws IOException {
-        backUpUnder("bytes=1GB");
-        zero.hasAllInMemory = true;
-        zero.cut(50, "");
-
-        assertThat(backup()).isZero();
-        assertHolds(0, 50);
-    }
-
     @ParameterizedTest
     @CsvSource({"unlimited, '', 3", "age=30d, bytes=1GB, 3", "bytes=1GB, '', 0", "age=10d, bytes=1GB, 0"})
-    void aStatedHoldingAloneDecidesWhetherABackupIsShortened(String limits, String own, int exit) throws IOException {
-        statesHoldings = true;
-        zero.retentionStatus = 503;
+    void theHoldingDecidesWhetherABackupIsShortened(String limits, String own, int exit) throws IOException {
         backUpUnder(limits);
         zero.cut(50, own);
 
@@ -283,7 +239,6 @@ class CutLearnerBackupTests {
 
     @Test
     void aLearnerThatFindsAHoleIsPassedOver() throws IOException {
-        statesHoldings = true;
         zero.http.unnoticed = "7";
 
         assertThat(backup()).isZero();
@@ -292,7 +247,6 @@ class CutLearnerBackupTests {
 
     @Test
     void aCopyWithAHoleReplacesOnlyABackupThatLacksItToo() throws IOException {
-        statesHoldings = true;
         backUpUnder(ALL);
         zero.http.unnoticed = "7-9";
         one.http.unnoticed = "7-8";

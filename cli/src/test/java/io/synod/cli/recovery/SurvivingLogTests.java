@@ -160,10 +160,13 @@ class SurvivingLogTests {
     }
 
     private static ServiceState holding(int id, long first, long last, boolean hasDisk) {
+        Holding holding = hasDisk ? Holding.onDisk(first, last, InstanceRanges.NONE, Retention.ALL)
+                : Holding.inMemory(first, last);
         return answering(NodeType.LEARNER, id, """
                 {"roles": {"learner": {"state": "CURRENT", "logId": "%s", "delivered": %d, "held": %d}},
-                 "log": {"firstInstance": %d, "usedBytes": %s}}"""
-                .formatted(LOG, last, last, first, hasDisk ? "1000" : "null"));
+                 "log": {"firstInstance": %d, "usedBytes": %s}, "history": {"holding": %s}}"""
+                .formatted(LOG, last, last, first, hasDisk ? "1000" : "null",
+                        new JsonMapper().valueToTree(HoldingLines.of(holding))));
     }
 
     private static void assertRefused(ThrowingCallable call, String... words) {

@@ -7,7 +7,6 @@ import io.synod.answer.BackupFile;
 import io.synod.answer.BackupManifest;
 import io.synod.answer.Problem;
 import io.synod.answer.ProblemType;
-import io.synod.answer.ValuePage;
 import io.synod.client.view.ClientView;
 import io.synod.learner.view.LearnerView;
 import io.synod.protocol.Ballot;
@@ -49,12 +48,6 @@ class AnswerReaderTests {
     void whatAnEarlierVersionLacksIsEmptyOrNull() {
         assertThat(read("{'cluster':'orders','instance':9,'files':[{'path':'a','bytes':1}]}", BackupManifest.class))
                 .isEqualTo(new BackupManifest("orders", 0, "", 0, 9, "", List.of(new BackupFile("a", 1, null)), null));
-    }
-
-    @Test
-    void aPageOfAnEarlierVersionIsComplete() {
-        assertThat(read("{'next':'6:0'}", ValuePage.class).complete()).isTrue();
-        assertThat(read("{'complete':false}", ValuePage.class).complete()).isFalse();
     }
 
     @Test

@@ -101,9 +101,7 @@ class RepairCommandsTests {
 
     @ParameterizedTest
     @ValueSource(strings = {"scrub", "repair"})
-    void aLearnerOfAnEarlierVersionOrInMemoryIsRefused(String command) throws IOException {
-        assertThat(run(command)).isEqualTo(ExitStatus.REFUSED.code());
-        assertThat(said.toString()).contains("replica-0 runs a version before 0.6.0");
+    void aLearnerInMemoryIsRefused(String command) throws IOException {
         replica.at("/history").put("holes", "");
         assertThat(run(command)).isEqualTo(ExitStatus.REFUSED.code());
         assertThat(said.toString()).contains("replica-0 keeps its log in memory");

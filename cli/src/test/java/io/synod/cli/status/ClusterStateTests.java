@@ -1,13 +1,10 @@
 package io.synod.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.cluster.ServiceProcess;
 import io.synod.cli.remote.NodeView;
-import io.synod.cli.shared.CommandFailure;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.health.Survey;
 import io.synod.health.Verdict;
@@ -72,18 +69,6 @@ class ClusterStateTests {
             assertThat(Verdict.of(state(acceptor, leader, young).report(), null).toString())
                     .contains("learner-0 does not answer");
         }
-    }
-
-    /** It would answer nobody, and its store could not be given back to the version that it had. */
-    @Test
-    void nothingIsStartedBesideAVersionThatNamesNoProtocolLevel() {
-        ServiceState current = service(NodeType.PROPOSER, """
-                {"node": {"role": "proposer", "levels": {"lowest": 2, "highest": 2}}}""");
-        ServiceState earlier = service(NodeType.ACCEPTOR, """
-                {"node": {"role": "acceptor"}}""");
-        assertThatCode(state(current, down)::requireKnownProtocol).doesNotThrowAnyException();
-        assertThatThrownBy(state(current, earlier)::requireKnownProtocol).isInstanceOf(CommandFailure.class)
-                .hasMessageContainingAll("acceptor-0 runs an earlier version", "./synod stop", "./synod up");
     }
 
     @Test

@@ -15,20 +15,15 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 class ImportChecksTests {
 
-    /** The second row is a learner of 0.6.0, which names no size. */
-    @ParameterizedTest
-    @CsvSource({"retainedBytes, 3000000", "other, 2000000"})
-    void theLogsSizeCountsAgainstRetention(String member, int held) throws Exception {
+    @Test
+    void theLogsSizeCountsAgainstRetention() throws Exception {
         try (StubMember learner = new StubMember(0)) {
             learner.serve("/api/retention", exchange -> {
-                boolean isPreview = "age=1s".equals(exchange.getRequestURI().getQuery());
-                String lowering = isPreview ? "{'bytes':2000000}" : "null";
-                String status = "{'limits':'bytes=1MB','%s':3000000,'lowering':%s}".formatted(member, lowering);
+                String status = "{'limits':'bytes=1MB','retainedBytes':3000000}";
                 exchange.sendResponseHeaders(200, 0);
                 exchange.getResponseBody().write(status.replace('\'', '"').getBytes(UTF_8));
                 exchange.close();
@@ -47,7 +42,7 @@ class ImportChecksTests {
 
             checks.compare(input, new Importer(new TransferTests.Log(), new ImportRecord(1), "file", (_, _) -> {}));
 
-            assertThatThrownBy(checks::requireRoom).hasMessageContaining("the log holds %,d bytes", held);
+            assertThatThrownBy(checks::requireRoom).hasMessageContaining("the log holds %,d bytes", 3_000_000);
         }
     }
 }

@@ -148,7 +148,7 @@ public final class Grant {
 
     /**
      * Returns whether the grant covers a name. It then also covers every name that begins with that name. Unless a word
-     * says what may be erased or skipped, the role alone decides that for all writable names, as in version 0.5.0.
+     * says what may be erased or skipped, the role alone decides that for all writable names.
      */
     public boolean allows(Access access, Kind kind, String name) {
         Access needed = access == Access.OPERATE && neededRole() != HttpRole.OPERATOR ? Access.WRITE : access;

@@ -64,7 +64,7 @@ public final class ReadApi {
     static final Parameter CONSUMER = text(QUERY, "consumer", "The consumer whose owner reads; only with epoch.");
     static final Parameter EPOCH = number(QUERY, "epoch",
             "The epoch that the claim of that consumer has given. The read gets no value that was delivered after"
-                    + " the epoch has ended. Versions up to 0.4.0 refuse the parameter.")
+                    + " the epoch has ended.")
             .with("minimum", 1);
 
     public static final Call VALUES = new Call("GET", "/api/values", "readValues", "Read delivered values")

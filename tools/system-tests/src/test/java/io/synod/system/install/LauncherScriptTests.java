@@ -174,29 +174,6 @@ class LauncherScriptTests {
         assertThat(notes("maven").lines()).hasSize(3);
     }
 
-    /**
-     * After a pull and before a build. The command line was part of the client-service, and in version 0.1 another
-     * class.
-     */
-    @Test
-    void aClusterOfTheBuildBeforeIsStoppedByItsOwnCommandLine() throws Exception {
-        Path earlier = temporary.resolve("my synod/client-service/target/launch/synod-client-service-1-exec.jar");
-        write(earlier, "", false);
-        ok("'my synod/synod' stop");
-        assertThat(notes("java").lines().toList().getLast()).endsWith(earlier + " io.synod.cli.SynodCommand stop");
-        write(earlier.resolveSibling("lib/synod-learner-service-1.jar"), "", false);
-        ok("'my synod/synod' stop");
-        assertThat(notes("java").lines().toList().getLast())
-                .endsWith(earlier + " io.synod.client.cli.SynodCommand stop");
-        assertThat(run("SYNOD_BUILD=skip 'my synod/synod' simulate").err()).contains("the programs are not built");
-        assertThat(notes("maven")).isEmpty();
-
-        ok("'my synod/synod' run acceptor-0");
-        assertThat(notes("maven").lines()).hasSize(1);
-        ok("'my synod/synod' stop");
-        assertThat(notes("java").lines().toList().getLast()).endsWith("synod-cli.jar io.synod.cli.SynodCommand stop");
-    }
-
     @Test
     void aBuildThatWasInterruptedIsDoneAgainAndHoldsUpNothingElse() throws Exception {
         ok("'my synod/synod' up");
