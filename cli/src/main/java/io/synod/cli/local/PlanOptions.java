@@ -5,13 +5,10 @@ import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.LocalCluster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
-import io.synod.cli.shared.FormingLevelOption;
 import io.synod.cluster.ClusterTiming;
 import io.synod.protocol.NodeType;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that describe a new cluster. */
@@ -57,9 +54,6 @@ final class PlanOptions {
             description = "datagrams are neither encrypted nor authenticated")
     private boolean plain;
 
-    @Mixin
-    private final FormingLevelOption formingLevel = new FormingLevelOption();
-
     /**
      * Refuses an option that contradicts the plan of a running cluster, because that plan cannot change.
      *
@@ -76,17 +70,8 @@ final class PlanOptions {
         requireSame("--phase2", phase2, plan.quorums().phase2(), directory, until);
         requireSame("--port-offset", portOffset, plan.portOffset(), directory, until);
         requireSame("--trimmer", trimmer, usual == null ? "not set" : usual, directory, until);
-        requireFormedAsGiven(plan, directory, "; leave the option out");
         requireSame("--memory", memory ? true : null, plan.memory(), directory, until);
         requireSame("--plain", plain ? true : null, !plan.sealed(), directory, until);
-    }
-
-    /** After a recovery, the plan has the level of the new log, and no longer the one that the option gave. */
-    private void requireFormedAsGiven(ClusterPlan plan, DataDirectory directory, String advice) {
-        if (plan.continuation() == null) {
-            requireSame("--forming-level", formingLevel.level(),
-                    Objects.requireNonNullElse(plan.formingLevel(), "not set"), directory, advice);
-        }
     }
 
     private static void requireSame(String option, @Nullable Object given, Object planned, DataDirectory directory,
@@ -101,14 +86,13 @@ final class PlanOptions {
     ClusterPlan newPlan() {
         String name = "local-" + LocalCluster.randomHex(NAME_BYTES);
         requireEither();
-        Integer level = formingLevel.levelOrOfEnvironment();
         return replicas != null
                 ? new ClusterPlan(name, 0, 0, 0, replicas, or(portOffset, 0), trimmer,
-                        ClusterPlan.quorums(replicas, phase1, phase2), timing(), memory, !plain, null, level,
+                        ClusterPlan.quorums(replicas, phase1, phase2), timing(), memory, !plain, null, null,
                         replicas == 1 ? Set.of(ClusterPlan.CLIENT_SERVICE) : Set.of())
                 : new ClusterPlan(name, or(acceptors, 3), or(proposers, 1), or(learners, 1), 0, or(portOffset, 0),
                         trimmer, ClusterPlan.quorums(or(acceptors, 3), phase1, phase2), timing(), memory,
-                        !plain, null, level, Set.of());
+                        !plain, null, null, Set.of());
     }
 
     private void requireEither() {
@@ -138,7 +122,6 @@ final class PlanOptions {
         // A quorum of another size need not intersect the quorums that have decided.
         requireSame("--phase1", phase1, stopped.quorums().phase1(), orNewCluster);
         requireSame("--phase2", phase2, stopped.quorums().phase2(), orNewCluster);
-        requireFormedAsGiven(stopped, directory, orNewCluster);
         if (stopped.replicas() > 0 && (proposers != null || learners != null)) {
             throw new CommandFailure(ExitStatus.USAGE,
                     "--proposers or --learners is given, but the cluster consists of replicas" + orNewCluster);

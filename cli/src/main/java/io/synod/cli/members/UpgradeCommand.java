@@ -25,9 +25,9 @@ import picocli.CommandLine.Option;
 /** {@code synod upgrade}: raises the protocol level once every service can speak it. */
 @Command(name = "upgrade", description = {
         "Finishes an upgrade: switches the cluster to the newest protocol level that all its services support.",
-        "Until you run this command, you can go back to the previous version. Afterwards, members of that version are "
-                + "refused. Clients of version 0.4.0 or later keep working.",
-        "While older clients are running, the command names them and changes nothing."
+        "Until you run this command, you can go back to the previous version. Afterwards, members that do not support "
+                + "the new level are refused. Clients keep working.",
+        "A leader raises a log to level 7 by itself, unless no learner has a disk."
 })
 public final class UpgradeCommand extends Subcommand {
 
@@ -39,9 +39,6 @@ public final class UpgradeCommand extends Subcommand {
     @Option(names = "--deadline", paramLabel = "TIME", converter = Durations.class,
             description = "how long to wait until the upgrade is complete (default: 60s)")
     private Duration deadline = Duration.ofSeconds(60);
-
-    @Option(names = "--cut-off-clients", description = "upgrade even if clients before version 0.4.0 are running")
-    private boolean cutOffClients;
 
     @Override
     protected void execute() {
@@ -62,10 +59,8 @@ public final class UpgradeCommand extends Subcommand {
                     + " must be of the new version first, which speaks protocol level " + highest);
         }
         if (highest > present) {
-            List<String> cutOff = olderClients(services, highest);
             raise(members, highest);
             progress.clear();
-            cutOff.forEach(client -> out().println("the client at " + client + " is cut off"));
         }
         out().println("all speak protocol level " + highest + (highest > present ? " now" : " already"));
     }
@@ -86,25 +81,11 @@ public final class UpgradeCommand extends Subcommand {
         return service.highestLevel() >= (isClient ? Math.min(level, Levels.OF_CLIENTS) : level);
     }
 
-    /**
-     * Returns the addresses of the running clients that a level cuts off; refuses if the operator has not allowed that.
-     */
-    private List<String> olderClients(List<ServiceState> services, int level) {
-        List<String> clients =
-                services.stream().flatMap(service -> service.olderClients().stream()).distinct().sorted().toList();
-        if (!clients.isEmpty() && !cutOffClients) {
-            throw new CommandFailure(ExitStatus.REFUSED, "nothing was changed: protocol level " + level
-                    + " would cut off the " + (clients.size() == 1 ? "client" : "clients") + " at UDP "
-                    + String.join(", ", clients) + "; upgrade the library there first, or add --cut-off-clients");
-        }
-        return clients;
-    }
-
     private ClusterState read(ClusterFile file) {
         LocalServices http = new LocalServices(cluster.calls(file), ANSWER_MAX);
         if (cluster.isRemote()) {
             ClusterState state = ClusterState.read(http.roster(file), http);
-            // The members report every older client that runs, so a stopped client-service does not block the upgrade.
+            // No level cuts off a client (rule M26), so a stopped client-service does not block the upgrade.
             return new ClusterState(state.services().stream()
                     .filter(service -> service.name().type() != NodeType.CLIENT || service.runs()).toList(),
                     state.quorums(), state.former());

@@ -4,7 +4,6 @@ import io.synod.cli.remote.ClusterOption;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
-import io.synod.cli.shared.FormingLevelOption;
 import io.synod.cli.shared.RetentionOption;
 import io.synod.cli.shared.Subcommand;
 import io.synod.cli.shared.TextTable;
@@ -55,9 +54,6 @@ public final class InitCommand extends Subcommand {
     @Mixin
     private final RetentionOption retention = new RetentionOption();
 
-    @Mixin
-    private final FormingLevelOption formingLevel = new FormingLevelOption();
-
     @Option(names = "--add", paramLabel = "HOST",
             description = "write the folder of one more host, for synod members add or replace")
     private @Nullable String added;
@@ -85,9 +81,6 @@ public final class InitCommand extends Subcommand {
             throw new CommandFailure(ExitStatus.USAGE, "--retention is for a new cluster; set paxos.learner.retention"
                     + " in " + directory.resolve("replica.yml") + ", and run synod init --refresh");
         }
-        if (formingLevel.level() != null && hosts.isEmpty()) {
-            throw new CommandFailure(ExitStatus.USAGE, "--forming-level is for a new cluster; leave it out");
-        }
         if (tls && !refresh) {
             throw new CommandFailure(ExitStatus.USAGE,
                     "--tls goes with --refresh; leave it out, since a new cluster always uses TLS");
@@ -97,8 +90,7 @@ public final class InitCommand extends Subcommand {
         } else if (refresh) {
             refresh();
         } else {
-            List<Site.Folder> folders =
-                    Site.create(directory, clusterName(), addresses(), retention.limits(), formingLevel.level());
+            List<Site.Folder> folders = Site.create(directory, clusterName(), addresses(), retention.limits());
             Site site = Site.in(directory);
             print(folders, "Copy each folder to its host, and run there as root: sh FOLDER/install [PACKAGE.deb]",
                     "Then: synod status --cluster " + site.clusterFile(), applicationsLine(site, folders));

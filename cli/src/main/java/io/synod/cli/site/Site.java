@@ -164,11 +164,10 @@ public final class Site {
      *
      * @param replicas the address of each replica, in the order of their ids
      * @param retention the limits with which the operator's own settings begin
-     * @param formingLevel the protocol level at which the log is formed; null for the newest
      * @throws CommandFailure if the directory holds anything, or no certificate can name a host
      */
-    static List<Folder> create(Path directory, String name, List<PeerAddress> replicas, RetentionLimits retention,
-            @Nullable Integer formingLevel) throws IOException {
+    static List<Folder> create(Path directory, String name, List<PeerAddress> replicas, RetentionLimits retention)
+            throws IOException {
         if (StoreFiles.tree(directory).size() > 1 || Files.exists(directory) && !Files.isDirectory(directory)
                 || Files.isSymbolicLink(directory)) {
             throw new CommandFailure(ExitStatus.REFUSED,
@@ -187,9 +186,6 @@ public final class Site {
                 "# Your own settings for all hosts, such as paxos.learner.retention.bytes: 20GB",
                 "# synod init --refresh copies this file into the folders of the hosts."));
         retention.toProperties().forEach((property, value) -> settings.add(line(property, value)));
-        if (formingLevel != null) {
-            settings.add(line(PaxosProperties.FORMING_LEVEL, formingLevel));
-        }
         SecretFile.create(directory.resolve(OWN_SETTINGS), text(settings));
         SecretFile.create(directory.resolve(CLUSTER_FILE),
                 text(List.of(MARK, line(PaxosProperties.CLUSTER_NAME, name), cluster.replicasLine(),

@@ -85,11 +85,10 @@ public final class PaxosProperties {
                     + " first. A node stops if its value differs from the value with which the log began.");
     public static final Property<Integer> FORMING_LEVEL = declare(
             "paxos.cluster.forming-level", CLUSTER, new Whole(Levels.OWN.lowest(), Levels.OWN.highest()), null,
-            "The [protocol level](../operate/upgrading.md#upgrading) at which acceptors"
-                    + " form a new log. All acceptors need the"
-                    + " same value. The default is the newest level, or the oldest if the log continues another log;"
-                    + " `recover` and `restore` set the level of the log that they continue. An existing log keeps its"
-                    + " level.");
+            "The [protocol level](../operate/upgrading.md#old-logs) that the former log had reached, for a log that"
+                    + " continues it; `recover` and `restore` set it. All acceptors need the same value, and form the"
+                    + " new log at that level. The default is 2, or the newest level if the log continues none. The"
+                    + " leader raises a level below 7, so the property does not hold a log at an old level.");
     public static final Property<Integer> QUORUM_PHASE1 = declare(
             "paxos.quorum.phase1", CLUSTER, Whole.ANY, null,
             "How many acceptors must promise in phase 1; by default a majority. The sum of `phase1` and `phase2` must"

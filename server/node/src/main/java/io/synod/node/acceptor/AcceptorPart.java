@@ -117,8 +117,8 @@ public record AcceptorPart(AcceptorStore store, CommitTimes commitTimes, Rejoins
     }
 
     /**
-     * An acceptor cannot know the level of a former log. Unless it is told that level, it takes the oldest, which cuts
-     * off no client of the former log.
+     * An acceptor cannot know the level of a former log. Unless it is told that level, it takes the oldest. The
+     * leader then raises the level by a change of members, from which the learners learn it too (rule M27).
      */
     private static int formingLevel(NodeDescription description) {
         Integer configured = description.properties().find(FORMING_LEVEL);

@@ -190,7 +190,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
                         learnerStores, operator.isActive(), this::isGone, hangs, survivors);
         this.misconfigurations = new Misconfigurations(around, random.fork("mistakes"), this);
         this.members = new MembersOperator(around, random.fork("members"), this, hostedRoles, misconfigurations);
-        this.upgrade = new Upgrade(around, random.fork("upgrade"), this, members, misconfigurations);
+        this.upgrade = new Upgrade(around, random.fork("upgrade"), this, members, misconfigurations, roleFactory);
         this.formerMembers = new FormerMemberFaults(around, random.fork("former"), this, acceptorStores);
         this.recoveries = new Recoveries(around, random.fork("recoveries"), this, hangs);
         this.handOvers = new HandOvers(around, random.fork("hand-overs"), this);

@@ -5,6 +5,7 @@ import io.synod.protocol.NodeType;
 import io.synod.simulation.fault.Misconfigurations;
 import io.synod.simulation.fault.Nemesis;
 import io.synod.simulation.learner.Surroundings;
+import io.synod.simulation.node.RoleFactory;
 import io.synod.simulation.option.MemberOptions;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.Host;
@@ -13,8 +14,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator restarts one host after the other with a build that speaks the newest protocol level too, goes back on
- * some, and has the level raised when all run the new build. By mistake one host may keep the old build.
+ * An operator restarts one host after the other with a new build. There are two kinds of upgrade.
+ *
+ * <p>In the first, only the new build speaks the newest protocol level. The operator goes back on some hosts, and has
+ * the level raised when all run the new build. By mistake one host may keep the old build.
+ *
+ * <p>In the second, the old build speaks that level too, but has left the log at a lower one, as release 0.7.0 does.
+ * The first leader with the new build raises the level (rule M27).
  */
 public final class Upgrade {
 
@@ -28,6 +34,7 @@ public final class Upgrade {
     private final Nemesis.Victim victim;
     private final MembersOperator members;
     private final Misconfigurations misconfigurations;
+    private final RoleFactory roles;
 
     /** The hosts, by index, that start with the new build. */
     private final BitSet installed = new BitSet();
@@ -36,18 +43,20 @@ public final class Upgrade {
     private boolean raising;
 
     public Upgrade(Surroundings around, SeededRandom random, Nemesis.Victim victim, MembersOperator members,
-            Misconfigurations misconfigurations) {
+            Misconfigurations misconfigurations, RoleFactory roles) {
         this.around = around;
         this.random = random;
         this.options = around.options().members();
         this.victim = victim;
         this.members = members;
         this.misconfigurations = misconfigurations;
+        this.roles = roles;
     }
 
     /** Returns what the build speaks that a host starts with. */
     public Levels levelsOf(Host host) {
-        return options.upgradeNanos() == 0 || installed.get(host.index()) ? newBuildOf(host)
+        return options.upgradeNanos() == 0 || !options.isRaisedByOperator() || installed.get(host.index())
+                ? newBuildOf(host)
                 : new Levels(Levels.OLDEST, options.formingLevel());
     }
 
@@ -57,12 +66,31 @@ public final class Upgrade {
     }
 
     public void start() {
-        if (options.upgradeNanos() > 0) {
+        if (options.upgradeNanos() > 0 && !options.isRaisedByOperator()) {
+            around.events().after(options.upgradeNanos(), () -> {
+                around.faults().upgrades++;
+                roles.raiseLevel();
+                restartNext();
+            });
+        } else if (options.upgradeNanos() > 0) {
             around.events().after(options.upgradeNanos(), () -> {
                 forgotten = misconfigurations.errs() ? misconfigurations.pick(_ -> true) : null;
                 step();
             });
         }
+    }
+
+    private void restartNext() {
+        if (around.faulty().isOver()) {
+            return;
+        }
+        List<Host> old = victim.hosts().stream().filter(host -> !installed.get(host.index())).toList();
+        if (!old.isEmpty()) {
+            restart(random.oneOf(old), true);
+        } else if (around.options().cluster().learnerMemory()) {
+            members.raiseLevel(Levels.FLOOR);
+        }
+        around.events().after(random.between(1, STEP_NANOS_MAX), this::restartNext);
     }
 
     private void step() {

@@ -12,7 +12,7 @@ import io.synod.simulation.random.SeededRandom;
  * @param distance how many instances after the one in which they are decided members take over
  * @param recoveryNanosMean the mean time between two losses of all acceptors' stores, after each of which another log
  *     continues from what learners or a backup have; 0 for never
- * @param upgradeNanos when nodes begin to be restarted with a build that speaks the newest protocol level; 0 for never
+ * @param upgradeNanos when nodes begin to be restarted with a new build; 0 for never
  * @param mistakeShare how often, of 1, an operator makes a mistake
  * @param formingLevel the protocol level that the first log is formed with
  * @param formerMembers whether members that a recovery leaves out may stay in the former log with their stores
@@ -25,10 +25,10 @@ public record MemberOptions(int spares, int spareLearners, long changeNanosMean,
     private static final long SECOND = 1_000_000_000L;
     private static final int ACCEPTORS_MAX = 5;
 
-    /** So many of the clusters that are not upgraded stay at the level of an earlier release. */
-    private static final double EARLIER_LEVEL_SHARE = 0.4;
-    /** So many of the clusters that begin at an earlier level begin at that of one of the last three releases. */
-    private static final double LAST_RELEASE_SHARE = 0.3;
+    /** The level at which a cluster begins whose upgrade needs an operator, like the upgrade to a future level. */
+    private static final int FORMER_LEVEL = Levels.BARE_CHECKPOINTS;
+    /** So many of the upgrades begin at that level. In the others, the leader raises the level (rule M27). */
+    private static final double FORMER_LEVEL_SHARE = 0.5;
 
     /** With changes of members alone. */
     public MemberOptions(int spares, int spareLearners, long changeNanosMean, int distance) {
@@ -50,21 +50,18 @@ public record MemberOptions(int spares, int spareLearners, long changeNanosMean,
                 recovers ? random.between(2 * SECOND, mix == Mix.RECOVERIES ? 10 * SECOND : 30 * SECOND) : 0,
                 upgrades ? random.between(SECOND, 15 * SECOND) : 0,
                 random.pick(0.0, 0.2, 0.5),
-                upgrades || random.fork("level").chance(EARLIER_LEVEL_SHARE)
-                        ? earlierLevel(random) : Levels.OWN.highest(),
+                upgrades ? earlierLevel(random) : Levels.OWN.highest(),
                 recovers && random.fork("former members").nextBoolean());
     }
 
     private static int earlierLevel(SeededRandom random) {
-        return random.fork("last release").chance(LAST_RELEASE_SHARE)
-                ? random.fork("release").pick(Levels.BOUND, Levels.RETENTION, Levels.BARE_CHECKPOINTS)
-                : random.fork("earlier").pick(Levels.OLDEST, Levels.LINKS);
+        return random.fork("last release").chance(FORMER_LEVEL_SHARE) ? FORMER_LEVEL
+                : random.fork("earlier").pick(Levels.OLDEST, Levels.LINKS, Levels.BOUND, Levels.RETENTION);
     }
 
-    /** Returns the same for a cluster that does not stay at an earlier level. */
-    MemberOptions reachingNewestLevel() {
-        return new MemberOptions(spares, spareLearners, changeNanosMean, distance, recoveryNanosMean, upgradeNanos,
-                mistakeShare, upgradeNanos > 0 ? formingLevel : Levels.OWN.highest(), formerMembers);
+    /** Returns whether an upgrade waits for an operator to raise the level. Otherwise the leader raises it. */
+    public boolean isRaisedByOperator() {
+        return formingLevel == FORMER_LEVEL;
     }
 
     /** Returns the same for a cluster that is formed at a level, and stays there. */

@@ -76,11 +76,11 @@ public record Options(
                 FaultOptions.draw(random.fork("faults"), drawn, cluster),
                 LearnerFaultOptions.draw(random.fork("learner faults"), drawn, cluster),
                 WorkloadOptions.draw(random.fork("load"), mix.isAboutStreams() ? mix : drawn, cluster),
-                mix.isAboutStreams() ? members.reachingNewestLevel() : members,
+                members,
                 ApplicationOptions.draw(random.fork("applications"), mix));
     }
 
-    /** Returns the same run in a cluster that is formed at a protocol level, and stays there. */
+    /** Returns the same run in a cluster that is formed at a protocol level, and whose leaders do not raise it. */
     public Options atLevel(int level) {
         return as(mix, members.atLevel(level));
     }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Builds of neighbouring protocol levels in one cluster (rules M17, M18): this one, held to some of its levels.
+ * Builds of neighbouring protocol levels in one cluster (rules M17, M18): this one, held to some of its levels. A
+ * build that is held below level 7 raises no level by itself, so its upgrade is like that to a future level.
  */
 @Tag(Tags.MEMBERS)
 class MixedLevelsIT {
@@ -75,63 +76,55 @@ class MixedLevelsIT {
 
     @Test
     void aClusterIsUpgradedNodeByNodeUnderLoad() throws IOException {
-        try (ProcessCluster cluster = up(build(2, 3))) {
-            Synod later = build(2, 4);
+        try (ProcessCluster cluster = up(build(2, 5))) {
+            Synod later = build(2, 6);
             cluster.synod().run("stop", "learner", "1").requireOk();
             later.run("start", "learner", "2").requireOk();
             Synod.Result early = later.run("upgrade");
             assertThat(early.exit()).isEqualTo(3);
             assertThat(early.err()).contains("acceptor-0, acceptor-1, acceptor-2")
-                    .contains("must be of the new version first, which speaks protocol level 4")
+                    .contains("must be of the new version first, which speaks protocol level 6")
                     .doesNotContain("learner-1");
 
             replaceEach(cluster, later);
             cluster.synod().run("stop", "client").requireOk();
             later.run("start", "client", "1").requireOk();
             Feed ofOldLibrary = feedOneLine(cluster, cluster.synod());
-            Feed ofNewLibrary = feedOneLine(cluster, later);
-            Synod.Result refused = later.run("upgrade");
-            assertThat(refused.exit()).isEqualTo(3);
-            assertThat(refused.err()).startsWith("synod: nothing was changed")
-                    .contains("would cut off the client at UDP 127.0.0.1:", "--cut-off-clients");
 
-            assertThat(later.run("upgrade", "--cut-off-clients").requireOk().out())
-                    .matches("the client at 127.0.0.1:\\d+ is cut off\nall speak protocol level 4 now\n");
-            ofNewLibrary.write(CHUNK);
-            ofNewLibrary.end().requireOk();
-            ofOldLibrary.end();
-            assertThat(later.run("upgrade").requireOk().out()).isEqualTo("all speak protocol level 4 already\n");
-            requireRefused(cluster.synod(), "the cluster speaks protocol level 4, and this build speaks 2 and 3");
-        }
-    }
+            assertThat(later.run("upgrade").requireOk().out()).isEqualTo("all speak protocol level 6 now\n");
+            ofOldLibrary.write(CHUNK);
+            ofOldLibrary.end().requireOk();
+            assertThat(later.run("upgrade").requireOk().out()).isEqualTo("all speak protocol level 6 already\n");
 
-    /** Here the cluster speaks the later level from the start, and whoever joins it begins at the earlier one. */
-    @Test
-    void nodesThatSpeakBothLevelsJoinAClusterOfTheLaterOneUnderLoad() throws IOException {
-        try (ProcessCluster cluster = up(build(3, 3))) {
-            replaceEach(cluster, build(2, 3));
-            requireRefused(build(2, 2), "the cluster speaks protocol level 3, and this build speaks only 2");
-        }
-    }
-
-    @Test
-    void aBuildWithoutTheClustersLevelSaysWhichItNeeds() throws IOException {
-        try (ProcessCluster cluster = ProcessCluster.up(new Synod(directory, build(2, 2).environment()))) {
-            Synod later = build(3, 3);
-            String problem = "the cluster speaks protocol level 2, and this build speaks only 3";
-            requireRefused(later, problem);
-            cluster.synod().run("stop", "acceptor", "2").requireOk();
-            Synod.Result start = later.run("start", "acceptor", "3");
+            later.run("stop", "acceptor", "2").requireOk();
+            Synod.Result start = cluster.synod().run("start", "acceptor", "3");
             assertThat(start.exit()).isEqualTo(1);
-            assertThat(start.err()).contains("acceptor-2 has stopped: " + problem);
-            cluster.synod().run("submit", "the others go on").requireOk();
+            assertThat(start.err()).contains(
+                    "acceptor-2 has stopped: the cluster speaks protocol level 6, and this build speaks 2 to 5");
+            later.run("submit", "the others go on").requireOk();
         }
     }
 
-    /** The deadline of the command is far off: it ends since it knows why nothing comes. */
-    private static void requireRefused(Synod synod, String problem) {
-        Synod.Result refused = synod.run("submit", "--deadline", "10m", "a value");
-        assertThat(refused.exit()).isEqualTo(1);
-        assertThat(refused.err()).contains(problem).doesNotContain("Exception");
+    @Test
+    void aLeaderRaisesTheLevelBesideAMemberThatIsDown() throws IOException {
+        try (ProcessCluster cluster = ProcessCluster.up(new Synod(directory, build(2, 4).environment()), "--replicas",
+                "3")) {
+            cluster.synod().run("submit", "before").requireOk();
+            cluster.synod().run("stop").requireOk();
+            Synod later = build(2, 7);
+            later.run("start", "replica", "2").requireOk();
+            awaitLevel7(cluster, "replica-0");
+
+            later.run("start", "replica", "3").requireOk();
+
+            awaitLevel7(cluster, "replica-2");
+            assertThat(later.run("tail", "--from", "earliest", "--learner", "2").requireOk().out())
+                    .endsWith("before\n");
+        }
+    }
+
+    private static void awaitLevel7(ProcessCluster cluster, String replica) {
+        Await.until(replica + " reads at level 7", Duration.ofSeconds(60),
+                () -> cluster.role(replica, "learner").path("level").asInt() == 7);
     }
 }
