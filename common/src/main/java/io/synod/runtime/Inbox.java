@@ -124,7 +124,6 @@ final class Inbox {
         if (keyId != seals.sendingKeyId()) {
             counters.add(Count.OTHER_KEY, 1);
         }
-        from.highestLevel = Math.max(from.highestLevel, reader.level());
         boolean isOfLog = isOfOwnLog(from, log, messages, nowNanos);
         boolean current = isOfLog && isOfKnownMembership(from, messages, nowNanos);
         if (isOfLog && reader.level() >= Levels.LINKS) {
@@ -462,7 +461,6 @@ final class Inbox {
             outbox.respond(from, challenge);
             deliverProbe(from, message, challenge.token(), nowNanos);
         } else if (message instanceof ChallengeResponse response) {
-            from.highestLevel = Math.max(from.highestLevel, response.level());
             links.onResponse(from, response, nowNanos);
             deliverProbe(from, message, response.token(), nowNanos);
         } else if (message instanceof MembershipUpdate update) {

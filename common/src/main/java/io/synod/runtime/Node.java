@@ -556,14 +556,6 @@ public final class Node {
         return peer == null ? 0 : peer.keyId();
     }
 
-    /**
-     * Returns the addresses of the clients that do not speak this node's highest protocol level. Only clients that have
-     * sent a datagram in the last three seconds are listed. Called on the loop's thread.
-     */
-    public List<String> olderClients(long nowNanos) {
-        return guard.olderClients(nowNanos);
-    }
-
     public NodeSettings settings() {
         return settings;
     }

@@ -22,8 +22,6 @@ import io.synod.protocol.message.Submit;
 import io.synod.runtime.setup.NodeSettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * How nodes learn of the newest membership, and that they act on nothing that rests on one which they do not know
@@ -262,21 +260,6 @@ class MembershipExchangeTests {
         assertThat(former.role().messages()).isEmpty();
         assertThat(former.node.failure()).isNull();
         assertThat(former.node.counters().rejected(RejectReason.VERSION)).isPositive();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"2, 1", "3, 1", "4, 0", "5, 0"})
-    void aNodeNamesTheClientsThatItsHighestLevelWouldCutOff(int clientsHighest, int named) {
-        TestCluster.Host member = startOther(Levels.OWN);
-        TestCluster.Host client = startClient(new Levels(Levels.OLDEST, clientsHighest));
-        for (int i = 0; i < 2; i++) {
-            client.role().sendNextRound(member.name, SUBMIT);
-            cluster.settle();
-        }
-
-        assertThat(member.role().messages()).contains(SUBMIT);
-        assertThat(member.node.olderClients(cluster.now)).hasSize(named);
-        assertThat(member.node.olderClients(cluster.now + 4_000_000_000L)).isEmpty();
     }
 
     @Test

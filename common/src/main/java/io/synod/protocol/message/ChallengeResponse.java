@@ -16,9 +16,8 @@ public record ChallengeResponse(long token) implements NodeMessage, ProposerMess
     private static final long LEVEL_MASK = 0xFF;
 
     /**
-     * Returns the response by which a client announces the highest protocol level that it speaks. The announcement
-     * takes this form for the sake of level-2 builds. They ignore a challenge response that they did not ask for, but
-     * would reject a new type of message.
+     * Returns a response that answers no challenge, and names the highest protocol level that its sender speaks. A node
+     * that asks for the memberships sends it, and its receiver must not take it for a wrong answer.
      */
     public static ChallengeResponse ofLevel(int highest) {
         return new ChallengeResponse(LEVEL_PREFIX | highest);

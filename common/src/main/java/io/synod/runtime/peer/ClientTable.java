@@ -2,8 +2,6 @@ package io.synod.runtime.peer;
 
 import io.synod.protocol.BitMixer;
 import io.synod.protocol.NodeId;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,17 +30,6 @@ final class ClientTable {
     @Nullable
     Peer find(long incarnation) {
         return slots[slotOf(incarnation)];
-    }
-
-    /** Returns the clients that sent a valid datagram within the last {@code nanos}, the most recently heard first. */
-    List<Peer> heardWithin(long nanos, long nowNanos) {
-        List<Peer> heard = new ArrayList<>();
-        for (Peer client = newest; client != null; client = client.older) {
-            if (client.silentNanos(nowNanos) <= nanos) {
-                heard.add(client);
-            }
-        }
-        return heard;
     }
 
     /** Notes that a client in the table has sent something. */

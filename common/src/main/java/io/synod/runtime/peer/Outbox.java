@@ -204,21 +204,8 @@ public final class Outbox {
         post(peer, response);
         peer.response = response;
         peer.responsesLeft = RESPONSES;
-        tellLevel(writerFor(peer));
         if (peer.link != null && !Challenge.isProbe(challenge.token())) {
             peer.link.onChallenged();
-        }
-    }
-
-    /**
-     * On a client, adds the client's highest protocol level to the datagram if the log runs at a lower level. This lets
-     * an operator see which clients are ready for an upgrade, and which would be cut off.
-     */
-    private void tellLevel(DatagramWriter writer) {
-        if (settings.type() == NodeType.CLIENT
-                && memberships.newest().level() < settings.levels().ofClients().highest()) {
-            ChallengeResponse level = ChallengeResponse.ofLevel(settings.levels().highest());
-            writer.append(level, MessageSize.of(level));
         }
     }
 
@@ -358,7 +345,6 @@ public final class Outbox {
         if (peer.response != null && peer.responsesLeft > 0) {
             peer.responsesLeft--;
             writer.append(peer.response, MessageSize.of(peer.response));
-            tellLevel(writer);
         }
         return writer;
     }

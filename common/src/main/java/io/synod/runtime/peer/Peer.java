@@ -126,9 +126,6 @@ public final class Peer {
     /** The size that {@link PathProbes} last reported for the path; 0 for none. Other threads read this field too. */
     private final AtomicInteger datagramBytes = new AtomicInteger();
 
-    /** The highest protocol level that the peer is known to speak. */
-    public int highestLevel;
-
     /**
      * This peer's neighbours in the linked list of {@link ClientTable}. That list orders the clients by the time of
      * their last datagram.

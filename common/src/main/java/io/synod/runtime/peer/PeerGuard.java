@@ -9,7 +9,6 @@ import io.synod.protocol.codec.RejectReason;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Challenge;
 import io.synod.runtime.setup.NodeSettings;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,12 +52,6 @@ public final class PeerGuard {
     private static final int CLIENT_CHALLENGES_MAX = 256;
 
     private static final long CLIENT_CHALLENGE_NANOS = 500_000;
-
-    /**
-     * A client counts as running if it has sent a datagram within this time. By default a running client registers
-     * again every second.
-     */
-    private static final long LATELY_NANOS = 3_000_000_000L;
 
     private final NodeSettings settings;
     private final ChallengeTokens tokens;
@@ -132,15 +125,6 @@ public final class PeerGuard {
     /** Returns whether an id is that of this node. */
     boolean isOwn(NodeId node) {
         return node.type() == settings.type() && node.id() == settings.id();
-    }
-
-    /** Returns the addresses of the recently active clients that this node's highest protocol level would cut off. */
-    public List<String> olderClients(long nowNanos) {
-        return clients.heardWithin(LATELY_NANOS, nowNanos).stream()
-                .filter(client -> client.highestLevel < settings.levels().ofClients().highest())
-                .map(client -> client.address instanceof InetSocketAddress at ? at.getHostString() + ":" + at.getPort()
-                        : String.valueOf(client.address))
-                .toList();
     }
 
     /** Returns the peer with the given id, or null if the id is neither a configured node nor an admitted client. */

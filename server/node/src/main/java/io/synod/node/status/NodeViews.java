@@ -36,10 +36,8 @@ public final class NodeViews {
      * @param takenNanos when the views were taken, by {@link System#nanoTime}
      * @param roles each role's view, or the exception's text if taking that view failed
      * @param storageFailure why storage failed; null while it works
-     * @param olderClients the addresses of running clients that this build's highest protocol level would cut off
      */
-    public record Views(long takenNanos, Map<RoleType, Object> roles, @Nullable String storageFailure,
-            List<String> olderClients) {
+    public record Views(long takenNanos, Map<RoleType, Object> roles, @Nullable String storageFailure) {
 
         /** Returns the view of a role; null when there is none. */
         public <V> @Nullable V of(RoleType role, Class<V> type) {
@@ -109,7 +107,7 @@ public final class NodeViews {
         }
         Throwable storage = node.storageFailure();
         return new Views(System.nanoTime(), Collections.unmodifiableMap(views),
-                storage == null ? null : storage.toString(), node.olderClients(nowNanos));
+                storage == null ? null : storage.toString());
     }
 
     /** Returns the newest view of one role; null when there is none. */
