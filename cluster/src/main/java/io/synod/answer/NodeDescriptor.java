@@ -54,14 +54,13 @@ public record NodeDescriptor(
      *
      * @param quorums null if the answer has none
      * @param members null if the answer has none
-     * @param olderClients the addresses of running clients that the node's highest level would cut off
      * @param log the log that the members are of; null before one is known
      * @param continues the node's {@code paxos.cluster.continues}; null without one
      * @param clientServices where a learner knows client-services to answer over HTTP; null for another node
      */
     public record ClusterInfo(String name, int acceptors, int proposers, int learners, boolean replicas,
             @Nullable Quorums quorums, int trimQuorum, int trimMin, @Nullable MembersInfo members, int level,
-            List<String> olderClients, @Nullable String log, @Nullable String continues,
+            @Nullable String log, @Nullable String continues,
             @Nullable List<String> clientServices) {}
 
     /**

@@ -125,13 +125,6 @@ public record ServiceState(ServiceName name, @Nullable ServiceProcess process, S
         return Levels.ofNewLog(read, spoken, membership());
     }
 
-    /**
-     * Returns the addresses of the clients that the process hears, and that do not speak its highest protocol level.
-     */
-    public List<String> olderClients() {
-        return view.cluster().olderClients();
-    }
-
     /** Returns the number of the newest membership that the process knows; 0 if it knows none. */
     int membership() {
         return view.members().number();

@@ -112,7 +112,7 @@ public final class NodeReport {
                 : AcceptorSettings.trimMinOf(description.trimMin(), trimQuorum, now.learners().size());
         return new ClusterInfo(description.cluster().name(), now.acceptors().size(), now.proposers().size(),
                 now.learners().size(), now.replicas(), now.quorums(), trimQuorum, trimMin, membersInfo(now),
-                now.level(), List.of(), known.logId().isKnown() ? known.logId().toString() : null,
+                now.level(), known.logId().isKnown() ? known.logId().toString() : null,
                 continuation == null ? null : continuation.toString(),
                 description.has(RoleType.LEARNER) ? clientServices.get() : null);
     }
