@@ -1,7 +1,6 @@
 package io.synod.acceptor;
 
 import io.synod.acceptor.setup.AcceptorSettings;
-import io.synod.protocol.Levels;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.Leaving;
@@ -33,8 +32,7 @@ final class AcceptorShutdown {
 
     /** Sends the notice if the departure has begun and another acceptor can stand in. Returns whether it was sent. */
     boolean announce(@Nullable Memberships memberships, Effects effects) {
-        if (!hasBegun || memberships == null || memberships.newest().level() < Levels.BOUND
-                || memberships.newest().acceptors().size() == 1) {
+        if (!hasBegun || memberships == null || memberships.newest().acceptors().size() == 1) {
             return false;
         }
         effects.send(registrations.forBeacons(), new Leaving());

@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 /** A block of values with consecutive numbers. It is encoded once, and every send uses the same bytes. */
 final class Block extends ProposerChoice.Sent {
 
-    /** The value of {@link #timedFromNanos} if the block's decision says nothing about the round trip. */
-    static final long NOT_TIMED = Long.MIN_VALUE;
-
     final int producer;
     final long firstSerial;
     final long firstNumber;
@@ -39,8 +36,8 @@ final class Block extends ProposerChoice.Sent {
     long firstAttempt;
     long lastAttempt;
 
-    /** The time of the send that the block's decision is taken to answer, or {@link #NOT_TIMED}. */
-    long timedFromNanos = NOT_TIMED;
+    /** The time of the send that the block's decision is taken to answer. */
+    long timedFromNanos;
 
     /** Whether the block is waiting to be resent because its last send was refused. */
     boolean waiting;

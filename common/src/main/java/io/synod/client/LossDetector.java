@@ -19,9 +19,7 @@ final class LossDetector {
     /** Records that a block is decided. Call this as soon as the client learns of the decision. */
     void onDecided(Block block, long nowNanos) {
         long elapsedNanos = nowNanos - block.lastSentNanos;
-        if (block.timedFromNanos != Block.NOT_TIMED) {
-            resendTimeout.onSample(nowNanos - block.timedFromNanos);
-        }
+        resendTimeout.onSample(nowNanos - block.timedFromNanos);
         // If the block was sent several times, the client cannot tell which copy was decided. Assume the last copy,
         // unless it was sent too recently to have made a round trip.
         boolean wasLast = block.sends == 1 || elapsedNanos >= resendTimeout.srttNanos() / 2;

@@ -64,19 +64,12 @@ final class SubmitAttempts {
     }
 
     /**
-     * Returns the time from which to measure the round trip of a block that is about to be sent. Without links, nobody
-     * can tell which copy of a block was decided. A link seldom loses a message, so the first copy that the proposer
-     * did not refuse counts. If decisions take longer than the timeout, every block is resent, and without these
-     * samples the timeout would never grow.
+     * Returns the time from which to measure the round trip of a block that is about to be sent. A link seldom
+     * loses a message, so the first copy that the proposer did not refuse counts. If decisions take longer than the
+     * timeout, every block is resent, and without these samples the timeout would never grow.
      */
     private long timedFromNanos(Block block, long nowNanos) {
-        if (block.sends == 0) {
-            return nowNanos;
-        }
-        if (!proposers.usesLinks()) {
-            return Block.NOT_TIMED;
-        }
-        return block.waiting || block.moves != proposers.moves() ? nowNanos : block.timedFromNanos;
+        return block.sends == 0 || block.waiting || block.moves != proposers.moves() ? nowNanos : block.timedFromNanos;
     }
 
     /** Sends entries that have no values, such as the opening of a session. */

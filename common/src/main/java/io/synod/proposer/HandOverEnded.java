@@ -16,7 +16,6 @@ public record HandOverEnded(Result result, int proposerId) implements Output {
         ANOTHER_LEADS("was elected instead"),
         NOT_LEADER("does not lead"),
         BUSY("is already handing over"),
-        OLD_LEVEL("cannot hand over below protocol level 4; synod upgrade raises the level"),
         NO_MEMBER("is not a member"),
         SILENT("does not answer"),
         NOT_READY("is not ready: it hears no quorum of acceptors, or does not know the log's time yet"),

@@ -5,7 +5,6 @@ import io.synod.proposer.Proposer.State;
 import io.synod.proposer.leader.LogClock;
 import io.synod.proposer.setup.ProposerSettings;
 import io.synod.protocol.Ballot;
-import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.message.HandOver;
 import io.synod.protocol.message.HandOver.Step;
@@ -26,7 +25,6 @@ final class LeadershipTransferPolicy {
     private final Election election;
     private final LogClock clock;
     private ProposerSettings settings;
-    private int level = Levels.OLDEST;
 
     /** By id, the incarnations of the replicas which have said that they stop. */
     private final Map<Integer, Long> leavingReplicas = new TreeMap<>();
@@ -47,11 +45,6 @@ final class LeadershipTransferPolicy {
     /** Switches to the settings of a new membership. */
     void use(ProposerSettings members) {
         settings = members;
-    }
-
-    /** Sets the protocol level at which the node sends. */
-    void useLevel(int newLevel) {
-        level = newLevel;
     }
 
     void onLeaving(Sender from) {
@@ -104,18 +97,16 @@ final class LeadershipTransferPolicy {
             return new HandOverEnded(Result.LEADS, id);
         } else if (!settings.layout().proposerIds().contains(id)) {
             return new HandOverEnded(Result.NO_MEMBER, id);
-        } else if (level < Levels.BOUND) {
-            return new HandOverEnded(Result.OLD_LEVEL, settings.id());
         }
         transfer = new LeadershipTransfer(settings, election, List.of(id), isLineSlow, nowNanos);
         return null;
     }
 
-    /** Begins to hand over to the first proposer that is ready, if the level and the members allow a hand-over. */
+    /** Begins to hand over to the first proposer that is ready, if there is another proposer. */
     void handOverToAny(long nowNanos) {
         List<Integer> others = settings.layout().proposerIds().stream()
                 .filter(id -> id != settings.id() && !leavingReplicas.containsKey(id)).boxed().toList();
-        if (transfer == null && level >= Levels.BOUND && !others.isEmpty()) {
+        if (transfer == null && !others.isEmpty()) {
             transfer = new LeadershipTransfer(settings, election, others, false, nowNanos);
         }
     }
@@ -138,7 +129,7 @@ final class LeadershipTransferPolicy {
     boolean answer(State state, long watermark, long nowNanos, Effects out) {
         HandOver asked = request;
         request = null;
-        if (asked == null || level < Levels.BOUND || !asked.logId().equals(election.logId())
+        if (asked == null || !asked.logId().equals(election.logId())
                 || election.leader().isAbove(asked.ballot())) {
             return false;
         }

@@ -190,7 +190,6 @@ public class Proposer implements Role {
         leadership.useLevel((members == null ? all.newest() : members).level());
         leadership.useMembers(all, members);
         election.useNewest(all.newest().layout());
-        transferPolicy.useLevel(all.newest().level());
         known.noteWatermark(all.settled());
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param storageFull whether nothing new can be decided because the stores of too many acceptors are full
  * @param inFlightInstances undecided instances
  * @param inFlightBytes bytes in the undecided instances
- * @param windowBytes how many bytes may be in flight at present
+ * @param windowBytes how many bytes may be in flight
  * @param stragglers decided instances kept because an acceptor has not accepted them
  * @param queuedEntries entries that wait to be proposed
  * @param queuedValues values in those entries

@@ -32,9 +32,6 @@ public record Levels(int lowest, int highest) {
     /** From this level on, marks after the genesis entry say at which level a log begins. */
     public static final int LEVEL_MARKS = LINKS;
 
-    /** From this level on, one frame pads a datagram to its exact limit. */
-    public static final int EXACT_PADDING = LINKS;
-
     /** From this level on, two codes of retired messages stand for new messages. */
     public static final int REUSED_CODES = LINKS;
 

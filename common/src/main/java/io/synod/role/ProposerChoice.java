@@ -86,10 +86,6 @@ public final class ProposerChoice {
         links = newLinks;
     }
 
-    public boolean usesLinks() {
-        return links.areUsed();
-    }
-
     /**
      * Returns the size limit, in bytes, for a block with more than one value. {@code datagramShare} is the size of a
      * block that fits into one datagram.

@@ -33,7 +33,7 @@ class PipelineOverLinksTests {
     }
 
     private int proposeWhileThereIsRoom() {
-        while (pipeline.hasRoom(BATCH.length(), true)) {
+        while (pipeline.hasRoom(true)) {
             pipeline.propose(BATCH, 0, out);
         }
         return pipeline.undecided();

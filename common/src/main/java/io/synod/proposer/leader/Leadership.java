@@ -331,7 +331,7 @@ public final class Leadership {
             }
             AcceptedEntry reported = phaseOne.reportedIn(instance);
             Bytes batch = reported != null ? reported.value() : instance == 1 ? genesis() : Bytes.EMPTY;
-            if (!pipeline.hasRoom(batch.length(), true)) {
+            if (!pipeline.hasRoom(true)) {
                 return;
             }
             propose(phaseOne, batch, nowNanos, out);
@@ -353,10 +353,10 @@ public final class Leadership {
             propose(phaseOne, change.toBatch(), nowNanos, out);
         }
         fill(phaseOne, fillFirst, nowNanos, out);
-        if (erasures.isDue(pipeline.watermark()) && pipeline.next() > fillFirst && pipeline.hasRoom(0, true)) {
+        if (erasures.isDue(pipeline.watermark()) && pipeline.next() > fillFirst && pipeline.hasRoom(true)) {
             propose(phaseOne, erasures.take(pipeline.next(), pipeline.batchBytes(), stamp(nowNanos)), nowNanos, out);
         }
-        if (retention != null && pipeline.next() > fillFirst && pipeline.hasRoom(0, true)) {
+        if (retention != null && pipeline.next() > fillFirst && pipeline.hasRoom(true)) {
             retentionInstance = pipeline.next();
             propose(phaseOne, retention.toBatch(), nowNanos, out);
             retention = null;
@@ -368,7 +368,7 @@ public final class Leadership {
             }
             int batchBytesMax = pipeline.batchBytes();
             boolean complete = queue.bytes() >= batchBytesMax || queue.values() >= settings.batching().valuesMax();
-            if (!pipeline.hasRoom(Math.min(queue.bytes(), batchBytesMax), complete)) {
+            if (!pipeline.hasRoom(complete)) {
                 return;
             }
             if (!complete && nowNanos < proposedNanos + queue.intervalNanos()) {
@@ -383,14 +383,14 @@ public final class Leadership {
         fill(phaseOne, fillThrough, nowNanos, out);
     }
 
-    /** Returns the stamp of the next batch. Copies of version 0.3.0 would misread the mark of an unknown time. */
+    /** Returns the stamp of the next batch. A stored log below level 4 has no mark for an unknown time. */
     private long stamp(long nowNanos) {
         long millis = level >= Levels.TIMESTAMPS ? clock.millis(nowNanos) : LogEntry.Timestamp.NONE;
         return millis == LogEntry.Timestamp.NONE && level >= Levels.BOUND ? LogEntry.Timestamp.UNKNOWN : millis;
     }
 
     private void fill(PhaseOne phaseOne, long through, long nowNanos, Effects out) {
-        while (pipeline.next() <= through && pipeline.hasRoom(0, true)) {
+        while (pipeline.next() <= through && pipeline.hasRoom(true)) {
             propose(phaseOne, Bytes.EMPTY, nowNanos, out);
         }
     }

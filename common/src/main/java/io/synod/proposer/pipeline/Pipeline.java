@@ -33,7 +33,6 @@ public final class Pipeline {
     private final int phase2;
     private final int everybody;
     private final SlotRing slots;
-    private final CongestionWindow window;
     private final Retransmission retransmission;
 
     private final List<NodeId> acceptorNodes;
@@ -47,7 +46,6 @@ public final class Pipeline {
     private int undecided;
     private long undecidedBytes;
     private long stragglerBytes;
-    private boolean limited;
 
     private long instancesDecided;
     private long checksumMismatches;
@@ -59,18 +57,15 @@ public final class Pipeline {
         int acceptors = settings.layout().acceptors();
         this.everybody = (int) settings.layout().acceptorIds().low();
         this.slots = new SlotRing(limits.instancesMax() + 1 + limits.stragglersMax(), acceptors);
-        this.window = new CongestionWindow(
-                limits.bytesMin(), limits.bytesMax(), settings.batching().batchBytesMax());
-        this.retransmission = new Retransmission(settings, slots, window);
+        this.retransmission = new Retransmission(settings, slots);
         this.acceptorNodes = settings.layout().acceptorNodes();
         this.datagramShare = settings.batching().batchBytesMax();
         this.limitsOfLinks = new int[acceptorNodes.size()];
     }
 
     /**
-     * Sets the node's {@link Links}, which carry messages to peers and resend lost fragments. If links are used, each
-     * link controls congestion on the way to its acceptor. The pipeline then only bounds memory and the backlog of
-     * the links.
+     * Sets the node's {@link Links}, which carry messages to peers and resend lost fragments. Each link controls
+     * congestion on the way to its acceptor. The pipeline only bounds memory and the backlog of the links.
      */
     public void useLinks(Links newLinks) {
         links = newLinks;
@@ -138,10 +133,10 @@ public final class Pipeline {
     }
 
     /**
-     * Returns whether a batch of {@code bytes} may be proposed now. A batch that is not full ({@code complete} is
-     * false) must wait for more values while at least {@code partialInstancesMax} instances are undecided.
+     * Returns whether a batch may be proposed now. A batch that is not full ({@code complete} is false) must wait for
+     * more values while at least {@code partialInstancesMax} instances are undecided.
      */
-    public boolean hasRoom(long bytes, boolean complete) {
+    public boolean hasRoom(boolean complete) {
         if (slots.next() > last) {
             return false;
         }
@@ -152,17 +147,10 @@ public final class Pipeline {
         if (!complete && undecided >= limits.partialInstancesMax()) {
             return false;
         }
-        if (links.areUsed()) {
-            // Values that the links cannot carry soon stay in the queue, where a change of leader does not make
-            // acceptors report them. A second batch is always allowed, so that no link idles while votes come back.
-            boolean linksHaveRoom = undecided == 1 || undecidedBytes < ofQuorum(LinkState::backlogBytes);
-            return linksHaveRoom && undecidedBytes < limits.bytesMax() && inFlight < limits.instancesMax();
-        }
-        boolean room = undecided < window.instances(limits.instancesMax())
-                && undecidedBytes + bytes <= window.bytes()
-                && inFlight < limits.instancesMax();
-        limited |= !room;
-        return room;
+        // Values that the links cannot carry soon stay in the queue, where a change of leader does not make acceptors
+        // report them. A second batch is always allowed, so that no link idles while votes come back.
+        boolean linksHaveRoom = undecided == 1 || undecidedBytes < ofQuorum(LinkState::backlogBytes);
+        return linksHaveRoom && undecidedBytes < limits.bytesMax() && inFlight < limits.instancesMax();
     }
 
     /**
@@ -245,8 +233,6 @@ public final class Pipeline {
         undecided--;
         undecidedBytes -= slot.bytes;
         stragglerBytes += slot.bytes;
-        window.onDecided(slot.bytes, limited);
-        limited = false;
     }
 
     /**
@@ -343,7 +329,7 @@ public final class Pipeline {
     }
 
     public long windowBytes() {
-        return links.areUsed() ? limits.bytesMax() : window.bytes();
+        return limits.bytesMax();
     }
 
     public int stragglers() {

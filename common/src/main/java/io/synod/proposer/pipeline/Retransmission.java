@@ -18,8 +18,8 @@ import java.util.List;
  * last accepts of a burst, and acceptors that are down. An acceptor whose store is full gets only one repeated accept
  * each time its timer runs out.
  *
- * <p>If {@link Links} are used, they resend lost fragments themselves. The wait for an answer then begins only when the
- * link has delivered the accept ({@link LinkWait}).
+ * <p>{@link Links} resend lost fragments themselves. So the wait for an answer begins only when the link has
+ * delivered the accept ({@link LinkWait}).
  */
 final class Retransmission {
 
@@ -33,7 +33,6 @@ final class Retransmission {
     private static final int RESEND_BYTES_MAX = 256 << 10;
 
     private final SlotRing slots;
-    private final CongestionWindow window;
     private final long retryNanosMax;
     private final List<NodeId> acceptors;
     private final RetransmissionTimer[] timers;
@@ -61,9 +60,8 @@ final class Retransmission {
     private long stamp;
     private long retransmissions;
 
-    Retransmission(ProposerSettings settings, SlotRing slots, CongestionWindow window) {
+    Retransmission(ProposerSettings settings, SlotRing slots) {
         this.slots = slots;
-        this.window = window;
         this.retryNanosMax = settings.timing().retryNanosMax();
         this.acceptors = settings.layout().acceptorsById();
         this.timers = new RetransmissionTimer[acceptors.size()];
@@ -204,9 +202,6 @@ final class Retransmission {
                     && nowNanos - slot.sentNanos[acceptor] >= timeoutNanos
                     && !isCarried(slot, acceptor, nowNanos)) {
                 repeat(slot, acceptor, nowNanos, out);
-                if (!slot.decided) {
-                    window.onLoss(nowNanos, timers[acceptor].baseNanos());
-                }
                 budget--;
             }
         }
@@ -230,19 +225,14 @@ final class Retransmission {
         }
         int instances = isFull(acceptor) ? 1 : RESEND_INSTANCES_MAX;
         int bytes = RESEND_BYTES_MAX;
-        boolean lost = false;
         for (long i = first; i < slots.next() && instances > 0 && bytes > 0; i++) {
             Slot slot = slots.at(i);
             if (isWaiting(slot, acceptor) && nowNanos - slot.sentNanos[acceptor] >= timeoutNanos
                     && !isCarried(slot, acceptor, nowNanos)) {
-                lost |= !slot.decided;
                 bytes -= slot.bytes;
                 instances--;
                 repeat(slot, acceptor, nowNanos, out);
             }
-        }
-        if (lost) {
-            window.onLoss(nowNanos, timers[acceptor].rtoNanos());
         }
         timers[acceptor].onTimeout(nowNanos);
         if (isFull(acceptor)) {
@@ -274,7 +264,7 @@ final class Retransmission {
      * is overdue and lacks this acceptor's vote, because their accepts would take the room in the acceptor's link.
      */
     private long firstToRepeat(int acceptor, long nowNanos) {
-        if (links.areUsed() && slots.base() < slots.next()) {
+        if (slots.base() < slots.next()) {
             Slot oldest = slots.at(slots.base());
             if (isWaiting(oldest, acceptor) && nowNanos - oldest.firstSentNanos >= retryNanosMax) {
                 return slots.base();

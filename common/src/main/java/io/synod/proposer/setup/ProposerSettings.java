@@ -115,7 +115,6 @@ public record ProposerSettings(
      *     (rule M2)
      * @param partialInstancesMax once this many instances are undecided, a batch that is not full waits for more
      *     values. So batches grow under load, while an idle proposer sends a value at once
-     * @param bytesMin the smallest size to which lost messages can shrink the window, in bytes
      * @param bytesMax the maximum total size of the undecided instances; a single batch may exceed this limit
      * @param stragglersMax the maximum number of stragglers. A straggler is a decided instance that is kept because an
      *     acceptor has not accepted it yet
@@ -124,33 +123,30 @@ public record ProposerSettings(
     public record Window(
             int instancesMax,
             int partialInstancesMax,
-            int bytesMin,
             int bytesMax,
             int stragglersMax,
             int stragglerBytesMax) {
 
-        public static final Window DEFAULT = new Window(512, 4, 128 << 10, 2 << 20, 1_536, 8 << 20);
+        public static final Window DEFAULT = new Window(512, 4, 2 << 20, 1_536, 8 << 20);
 
         public Window {
             SettingRange.requireBetween("instancesMax", instancesMax, 1, Memberships.ALPHA);
             SettingRange.requireAtLeast("partialInstancesMax", partialInstancesMax, 1);
-            SettingRange.requireAtLeast("bytesMin", bytesMin, 1);
-            SettingRange.requireAtLeast("bytesMax", bytesMax, bytesMin);
+            SettingRange.requireAtLeast("bytesMax", bytesMax, 1);
             SettingRange.requireBetween("stragglersMax", stragglersMax, 0, 1 << 20);
             SettingRange.requireAtLeast("stragglerBytesMax", stragglerBytesMax, 0);
         }
 
         public Window withInstancesMax(int instances) {
-            return new Window(
-                    instances, partialInstancesMax, bytesMin, bytesMax, stragglersMax, stragglerBytesMax);
+            return new Window(instances, partialInstancesMax, bytesMax, stragglersMax, stragglerBytesMax);
         }
 
         public Window withPartialInstancesMax(int instances) {
-            return new Window(instancesMax, instances, bytesMin, bytesMax, stragglersMax, stragglerBytesMax);
+            return new Window(instancesMax, instances, bytesMax, stragglersMax, stragglerBytesMax);
         }
 
-        public Window withBytes(int min, int max) {
-            return new Window(instancesMax, partialInstancesMax, min, max, stragglersMax, stragglerBytesMax);
+        public Window withBytesMax(int bytes) {
+            return new Window(instancesMax, partialInstancesMax, bytes, stragglersMax, stragglerBytesMax);
         }
     }
 

@@ -3,7 +3,6 @@ package io.synod.protocol.codec;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Membership;
-import io.synod.protocol.message.ChallengeResponse;
 import io.synod.protocol.message.Message;
 import io.synod.protocol.seal.DatagramCipher;
 import java.nio.ByteBuffer;
@@ -83,9 +82,7 @@ public final class DatagramWriter {
      */
     public void limit(int datagramBytes) {
         bytesMax = datagramBytes;
-        // Padding is up to ten bytes short at level 2. No datagram may be longer than the one that has tested its size.
-        int unusedBytes = level < Levels.EXACT_PADDING ? DatagramLayout.LOG_FRAME_BYTES : 0;
-        buffer.limit(Math.max(buffer.position(), datagramBytes - DatagramLayout.CHECK_BYTES_MAX - unusedBytes));
+        buffer.limit(Math.max(buffer.position(), datagramBytes - DatagramLayout.CHECK_BYTES_MAX));
     }
 
     /** The size in bytes that the datagram has so far, counted with the longer kind of check. */
@@ -97,20 +94,10 @@ public final class DatagramWriter {
         return hasLinkFragment;
     }
 
-    /** Makes the datagram at least as long as any other of this limit, with frames that every receiver ignores. */
+    /** Makes the datagram as long as its limit allows, with a frame that every receiver ignores. */
     public void pad() {
-        buffer.limit(bytesMax - DatagramLayout.CHECK_BYTES_MAX);
-        if (level >= Levels.EXACT_PADDING) {
-            int bodyBytes = buffer.remaining() - DatagramLayout.FRAME_BYTES;
-            buffer.put((byte) PADDING_CODE).putShort((short) bodyBytes).put(new byte[bodyBytes]);
-            return;
-        }
-        // Version 0.2 still reads the retired message, but it ignores a response that it has not asked for.
-        ChallengeResponse unasked = new ChallengeResponse(-1);
-        int size = MessageSize.of(unasked);
-        while (buffer.remaining() >= DatagramLayout.FRAME_BYTES + size) {
-            append(unasked, size);
-        }
+        int bodyBytes = buffer.remaining() - DatagramLayout.FRAME_BYTES;
+        buffer.put((byte) PADDING_CODE).putShort((short) bodyBytes).put(new byte[bodyBytes]);
     }
 
     public boolean isEmpty() {

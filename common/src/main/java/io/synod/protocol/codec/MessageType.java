@@ -139,9 +139,8 @@ public enum MessageType {
     }
 
     /**
-     * Returns whether a message code is retired. Only version 0.2 sends messages with retired codes, at protocol level
-     * 2. Receivers skip such a message and accept the rest of its datagram. Level 3 reuses two of those codes, for
-     * {@link OwnSessions} and {@link ClockReading}.
+     * Returns whether a message code is retired. Receivers skip such a message and accept the rest of its datagram.
+     * Level 3 reuses two of those codes, for {@link OwnSessions} and {@link ClockReading}.
      */
     static boolean isRetired(int code, int level) {
         return code >= RETIRED_FIRST && code <= RETIRED_LAST && (level < Levels.REUSED_CODES || ofCode(code) == null);

@@ -68,8 +68,8 @@ public final class EntryWriter {
     }
 
     /**
-     * Adds the marks of a log that is formed at a level. The library of 0.5.0 refuses to catch up once it has counted
-     * marks beyond level 5. So those marks have their level as a body, and it takes them for the batch's end.
+     * Adds the marks of a log that is formed at a level. The marks beyond level 5 have their level as a body, as in
+     * stored logs.
      */
     public EntryWriter levelMarks(int level) {
         for (int marked = Levels.LEVEL_MARKS; marked <= level; marked++) {

@@ -18,7 +18,7 @@ import java.util.List;
  *     does not exist
  * @param consumerCount how many consumers the log has; 0 if the append moves none
  * @param fences for each move, the epoch that it must carry, or 0. If only the lack of that epoch fails a move,
- *     {@code consumers} has the {@linkplain PseudoConsumers stamp}, so that a client of 0.4.0 sees a conflict too. A
+ *     {@code consumers} has the {@linkplain PseudoConsumers stamp}, so that the positions show the conflict too. A
  *     move that {@linkplain AtomicAppend.Move#setsBackFrom sets its consumer back} needs no epoch
  */
 public record AppendFindings(LogId log, List<Finding> conditions, List<LogPosition> consumers, int consumerCount,

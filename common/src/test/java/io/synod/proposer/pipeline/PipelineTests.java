@@ -101,7 +101,7 @@ class PipelineTests {
     }
 
     @Test
-    void aGapInWhatIsDecidedIsRepeatedAndDoesNotShrinkTheWindow() {
+    void aGapInWhatIsDecidedIsRepeated() {
         ProposerRig rig = ProposerRig.leader(three());
         Accept lost = propose(rig, 1);
         rig.now += MILLI / 2;
@@ -109,12 +109,10 @@ class PipelineTests {
         rig.vote(0, lost);
         rig.vote(2, lost);
         rig.now += MILLI / 2;
-        long window = rig.proposer.view(rig.now).windowBytes();
         rig.sent.clear();
         rig.vote(1, later);
         rig.round();
         assertThat(rig.accepts(1)).containsExactly(lost);
-        assertThat(rig.proposer.view(rig.now).windowBytes()).isEqualTo(window);
     }
 
     @Test
@@ -164,7 +162,7 @@ class PipelineTests {
     @Test
     void L2_stragglersAreKeptInABoundedBuffer() {
         ProposerSettings settings = three().withWindow(
-                new ProposerSettings.Window(512, 4, 128 << 10, 2 << 20, 10, 1_000));
+                new ProposerSettings.Window(512, 4, 2 << 20, 10, 1_000));
         ProposerRig rig = ProposerRig.leader(settings);
         for (int i = 0; i < 200; i++) {
             Accept accept = propose(rig, 1 + i);
@@ -189,35 +187,13 @@ class PipelineTests {
 
     @Test
     void L2_theWindowBoundsWhatIsInFlightInBytesButOneAlwaysGoes() {
-        ProposerSettings settings =
-                three().withWindow(ProposerSettings.Window.DEFAULT.withBytes(10_000, 10_000));
+        ProposerSettings settings = three().withWindow(ProposerSettings.Window.DEFAULT.withBytesMax(10_000));
         ProposerRig rig = ProposerRig.leader(settings);
         rig.submit(1, ProposerRig.block(ProposerRig.SESSION, 1, 1, 500_000));
         rig.submit(2, ProposerRig.block(ProposerRig.SESSION, 2, 1, 100));
         rig.round();
         assertThat(rig.accepts(0)).hasSize(1);
         assertThat(rig.proposer.view(rig.now).inFlightBytes()).isGreaterThan(500_000);
-    }
-
-    @Test
-    void lossShrinksTheWindowAndDecisionsLetItGrowAgain() {
-        CongestionWindow window = new CongestionWindow(1_000, 100_000, 1_000);
-        long start = window.bytes();
-        window.onLoss(MILLI, MILLI);
-        long shrunk = window.bytes();
-        assertThat(shrunk).isEqualTo(start * 2 / 3);
-        window.onLoss(MILLI + 1, MILLI);
-        assertThat(window.bytes()).as("once a round trip").isEqualTo(shrunk);
-        for (int i = 0; i < 100; i++) {
-            window.onLoss(i * 10L * MILLI, MILLI);
-        }
-        assertThat(window.bytes()).isEqualTo(1_000);
-        window.onDecided(1_000, false);
-        assertThat(window.bytes()).isEqualTo(1_000);
-        for (int i = 0; i < 100_000; i++) {
-            window.onDecided(1_000, true);
-        }
-        assertThat(window.bytes()).isEqualTo(100_000);
     }
 
     @Test
@@ -365,7 +341,6 @@ class PipelineTests {
         }
         assertThat(cluster.view(0).queuedValues()).isZero();
         assertThat(cluster.decided.size()).isGreaterThan(2_900);
-        assertThat(cluster.view(0).windowBytes()).isGreaterThanOrEqualTo(512 << 10);
         // One that answers late is not flooded: fewer than two repeats for each of its accepts.
         assertThat(cluster.acceptsSent).isLessThan(5L * cluster.decided.size());
     }

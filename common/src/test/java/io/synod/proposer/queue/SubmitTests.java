@@ -95,9 +95,7 @@ class SubmitTests {
         rig.submit(2, block(SESSION, 2, 1, 1 << 20));
         rig.submit(3, block(SESSION, 3, 1, 10));
         rig.round();
-        rig.everybodyAccepts();
-        rig.round();
-        assertThat(rig.accepts(0)).as("the third went after the second was decided").hasSize(1);
+        assertThat(rig.accepts(0)).hasSize(3);
         assertThat(rig.proposer.view(rig.now).nextInstance()).isEqualTo(5);
     }
 
@@ -475,6 +473,7 @@ class SubmitTests {
     void F27_tenTimesTheCapacityIsRefusedAndServedAtFullSpeedAfterwards() {
         MiniCluster cluster = MiniCluster.of(3, 1, 9);
         ProposerSettings settings = ProposerSettings.of(0, cluster.layout, cluster.quorums)
+                .withWindow(ProposerSettings.Window.DEFAULT.withBytesMax(128 << 10))
                 .withQueue(new ProposerSettings.Queue(1_000, 1 << 20, 100));
         cluster.start(0, settings);
         cluster.run(500 * MILLI);

@@ -74,11 +74,10 @@ public record ProposerPart(MemberCalls members, LeaderCalls leader, RoleProbe<Pr
                 ProposerSettings.Batching.batchBytes(description.datagramBytesMax()),
                 properties.get(VALUES_PER_INSTANCE_MAX),
                 TimeUnit.NANOSECONDS.convert(properties.get(BATCH_INTERVAL_PER_CLIENT)));
-        int bytesInFlightMax = properties.get(BYTES_IN_FLIGHT_MAX).intValue();
         ProposerSettings.Window window = ProposerSettings.Window.DEFAULT
                 .withInstancesMax(Math.min(UNDECIDED_MAX, properties.get(INSTANCES_IN_FLIGHT_MAX)))
                 .withPartialInstancesMax(properties.get(PARTIAL_INSTANCES_IN_FLIGHT_MAX))
-                .withBytes(Math.min(ProposerSettings.Window.DEFAULT.bytesMin(), bytesInFlightMax), bytesInFlightMax);
+                .withBytesMax(properties.get(BYTES_IN_FLIGHT_MAX).intValue());
         long queuedBytesMin = properties.find(QUEUED_BYTES_MAX) == null ? description.valueBytesMax() : 0;
         int queuedBytesMax = (int) Math.max(queuedBytesMin, description.buffers().of(properties, QUEUED_BYTES_MAX));
         if (queuedBytesMax < description.valueBytesMax()) {

@@ -56,7 +56,7 @@ class ProposerPartTests {
 
         assertThat(settings.batching()).isEqualTo(new ProposerSettings.Batching(2 << 20, 1_472 - 256, 1, 50_000));
         assertThat(settings.window()).isEqualTo(ProposerSettings.Window.DEFAULT.withInstancesMax(20)
-                .withPartialInstancesMax(3).withBytes(64 << 10, 64 << 10));
+                .withPartialInstancesMax(3).withBytesMax(64 << 10));
         assertThat(settings.queue().entriesMax()).isEqualTo(99);
         assertThat(settings.queue().bytesMax()).isEqualTo(3 << 20);
         assertThat(settings.timing().heartbeatNanos()).isEqualTo(20_000_000);
@@ -114,5 +114,4 @@ class ProposerPartTests {
         assertThat(logged.text()).contains("Proposer 1 leads at ballot 7.1.ff from instance 12 on")
                 .contains("Proposer 1 lost leadership at ballot 7.1.ff: no quorum of acceptors hears it");
     }
-
 }

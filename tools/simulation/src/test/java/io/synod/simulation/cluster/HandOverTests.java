@@ -7,7 +7,6 @@ import io.synod.client.output.ClientOutput;
 import io.synod.proposer.HandOverEnded;
 import io.synod.proposer.HandOverEnded.Result;
 import io.synod.protocol.ClusterLayout;
-import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.role.Output;
 import io.synod.simulation.CalmOptions;
@@ -228,18 +227,5 @@ class HandOverTests {
         busy.run.run(30 * MILLIS);
 
         assertThat(leader.isUp()).isFalse();
-    }
-
-    @Test
-    void belowLevelFourALeaderLeadsUntilItStops() {
-        Busy busy = new Busy(CalmOptions.ofLevel(REPLICAS, Levels.LINKS));
-        Host leader = busy.cluster.leader();
-
-        busy.cluster.handOvers().move(leader, busy.follower(1).id());
-        busy.stop(leader);
-        busy.run.run(3 * MILLIS);
-
-        assertThat(leader.isUp()).isFalse();
-        assertThat(busy.ended).containsExactly(new HandOverEnded(Result.OLD_LEVEL, leader.id()));
     }
 }
