@@ -18,10 +18,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -35,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Deterministic
 final class LearnerQuestions {
-
-    /** After one learner has confirmed streams, the others have so long to object. */
-    static final long OBJECTIONS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private record Question(Lookup lookup, StreamCalls learner, long askedNanos, boolean isLate) {}
 
@@ -59,15 +54,6 @@ final class LearnerQuestions {
         this.rules = rules;
         this.nowNanos = nowNanos;
         this.effects = effects;
-    }
-
-    /**
-     * Asks all learners whether they support streams. One must answer, and all that answer must agree (rule T12).
-     *
-     * @param confirmed receives the lowest protocol level that a learner has named
-     */
-    void confirmStreams(IntConsumer confirmed, Consumer<Conclusive> failed) {
-        new LevelLookup(confirmed, failed).begin(learners);
     }
 
     /**
@@ -213,63 +199,6 @@ final class LearnerQuestions {
         }
     }
 
-    private final class LevelLookup extends Lookup {
-
-        private final IntConsumer confirmed;
-        private int lowestLevel = Integer.MAX_VALUE;
-        private boolean isAnswered;
-        private String silent = "";
-
-        LevelLookup(IntConsumer confirmed, Consumer<Conclusive> failed) {
-            super(failed);
-            this.confirmed = confirmed;
-        }
-
-        @Override
-        void askMore() {
-            for (StreamCalls learner = unasked.poll(); learner != null; learner = unasked.poll()) {
-                effects.accept(new SubmissionEffect.AskLevel(open(learner), learner));
-            }
-        }
-
-        @Override
-        void onAnswer(Question question, LearnerAnswer answer) {
-            switch (answer) {
-                case LearnerAnswer.Level(int level) -> onLevel(question.learner, level);
-                case LearnerAnswer.Silent(String why) -> silent = question.learner + ": " + why;
-                case Conclusive failure -> end(failure);
-                case LearnerAnswer.Fetched unused -> throw new IllegalArgumentException("a page names no level");
-                case LearnerAnswer.Keys unused -> throw new IllegalArgumentException("keys name no level");
-            }
-        }
-
-        private void onLevel(StreamCalls learner, int level) {
-            if (rules.hasStreams(level)) {
-                if (!isAnswered && open > 0) {
-                    after(OBJECTIONS_NANOS, this::conclude);
-                }
-                isAnswered = true;
-                lowestLevel = Math.min(lowestLevel, level);
-            } else {
-                end(new Denied(Obstacle.NOT_UPGRADED,
-                        (level == 0 ? learner + " is of a version without streams"
-                                : "the log is at protocol level " + level + ", which has no streams")
-                                + ": upgrade all servers, and run 'synod upgrade'"));
-            }
-        }
-
-        @Override
-        void conclude() {
-            if (isAnswered && !hasEnded) {
-                hasEnded = true;
-                confirmed.accept(lowestLevel);
-            } else {
-                end(new Denied(Obstacle.UNAVAILABLE,
-                        "no learner says whether the cluster has streams (" + silent + ")"));
-            }
-        }
-    }
-
     private final class CheckLookup extends Lookup {
         private final LogId log;
         private final AtomicAppend append;
@@ -294,7 +223,6 @@ final class LearnerQuestions {
                 case LearnerAnswer.Found found -> onFound(question, found);
                 case LearnerAnswer.Silent(String why) -> silent = question.learner + ": " + why;
                 case Conclusive failure -> end(failure);
-                case LearnerAnswer.Level level -> throw new IllegalArgumentException(level + " answers no check");
                 case LearnerAnswer.Fetched unused -> throw new IllegalArgumentException("a page answers no check");
                 case LearnerAnswer.Keys unused -> throw new IllegalArgumentException("keys answer no check");
             }
@@ -355,7 +283,6 @@ final class LearnerQuestions {
                 }
                 case LearnerAnswer.Thrown thrown -> onFailure(question, thrown.exception().toString());
                 case LearnerAnswer.Found unused -> throw new IllegalArgumentException("a check finds no keys");
-                case LearnerAnswer.Level level -> throw new IllegalArgumentException(level + " has no keys");
                 case LearnerAnswer.Fetched unused -> throw new IllegalArgumentException("a page has no keys");
             }
         }

@@ -49,12 +49,6 @@ public interface StreamCalls {
     }
 
     /**
-     * Returns the protocol level at which the learner reads the log; 0 if the learner's version does not support
-     * streams.
-     */
-    int streamLevel() throws IOException, InterruptedException;
-
-    /**
      * Asks the learner to check an append against the log: the append's conditions, and the positions of the consumers
      * that the append moves.
      *
@@ -88,7 +82,6 @@ public interface StreamCalls {
     static LearnerAnswer ask(SubmissionEffect.Ask question) {
         try {
             return switch (question) {
-                case SubmissionEffect.AskLevel ask -> new LearnerAnswer.Level(ask.learner().streamLevel());
                 case SubmissionEffect.AskCheck ask ->
                         new LearnerAnswer.Found(ask.learner().check(ask.log(), ask.append()));
                 case SubmissionEffect.AskKeys ask -> new LearnerAnswer.Keys(ask.learner().findKeys(ask.keys()));

@@ -50,9 +50,6 @@ public sealed interface SubmissionEffect {
         StreamCalls learner();
     }
 
-    /** The host must call {@link StreamCalls#streamLevel}. */
-    record AskLevel(long number, StreamCalls learner) implements Ask {}
-
     /** The host must call {@link StreamCalls#check}. */
     record AskCheck(long number, StreamCalls learner, LogId log, AtomicAppend append) implements Ask {}
 

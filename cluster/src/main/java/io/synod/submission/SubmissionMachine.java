@@ -16,15 +16,13 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes all decisions between the callers of a client node and its {@link Client}: which calls share an outcome,
- * whether an idempotency key or streams may be used, which learner is asked, and whether a refused append is submitted
- * again.
+ * whether an idempotency key may be used, which learner is asked, and whether a refused append is submitted again.
  *
  * <p>The machine's <em>host</em> is {@link Submissions} or the simulation. The host calls the machine on the thread
  * that runs the client. It hands in the calls, the client's outputs and the learners' answers, and then carries out
@@ -32,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * the call in the effects.
  *
  * <p>Values and appends reach the client in the order of the calls; only an append that is submitted again comes later.
- * Labeled values and appends need checks. If the {@link #checkCache} does not cover them, the caller calls
+ * The positions of an append need checks. If the {@link #checkCache} does not cover them, the caller calls
  * {@link #validate}, and submits nothing until that call has ended. So only that caller waits, and its order is kept.
  */
 @Deterministic
@@ -158,39 +156,20 @@ public final class SubmissionMachine {
     }
 
     /**
-     * Makes sure that the cluster supports streams (rule T12), and that an append's positions are valid in the present
-     * log (rules T11, T13). The learners are asked only what the cache does not cover. The call ends with
-     * {@link SubmissionEffect.Validated}, or with a {@link SubmissionEffect.Answered} that says why it has failed.
-     * The producer opens its session meanwhile, so a caller that only reads must not make this call.
-     *
-     * @param append the append that the caller wants to submit; null if the caller wants to submit labeled values
+     * Makes sure that an append's positions are valid in the present log (rules T11, T13). The learners are asked only
+     * what the cache does not cover. The call ends with {@link SubmissionEffect.Validated}, or with a
+     * {@link SubmissionEffect.Answered} that says why it has failed. The producer opens its session meanwhile, so a
+     * caller that only reads must not make this call.
      */
-    public void validate(Object caller, @Nullable EncodedAppend append, long nowNanos) {
+    public void validate(Object caller, EncodedAppend append, long nowNanos) {
         inputNanos = nowNanos;
         client.expectValues();
-        requireStreams(caller, () -> clearPositions(caller, append));
-    }
-
-    private void requireStreams(Object caller, Runnable then) {
-        LogId present = presentLog.get();
-        checkCache = checkCache.withPresentLog(present);
-        if (checkCache.hasStreams(present)) {
-            then.run();
-        } else {
-            questions.confirmStreams(level -> {
-                checkCache = checkCache.withStreamsIn(present, level).withPresentLog(presentLog.get());
-                then.run();
-            }, failure -> effects.addLast(new SubmissionEffect.Answered(caller, failure)));
-        }
-    }
-
-    private void clearPositions(Object caller, @Nullable EncodedAppend append) {
         noteSeen();
-        LogId trusted = checkCache.trustedLog(append, presentLog.get(), ServedEnd.NONE, inputNanos);
+        LogId trusted = checkCache.logFor(append, presentLog.get(), ServedEnd.NONE, inputNanos);
         if (trusted != null) {
             effects.addLast(new SubmissionEffect.Validated(caller, trusted));
         } else {
-            questions.check(Objects.requireNonNull(append).log(), append.append(),
+            questions.check(append.log(), append.append(),
                     answer -> effects.addLast(answer instanceof LearnerAnswer.Found found
                             ? new SubmissionEffect.Validated(caller, found.findings().log())
                             : new SubmissionEffect.Answered(caller, answer)));
@@ -203,15 +182,14 @@ public final class SubmissionMachine {
     }
 
     /**
-     * Makes sure that the cluster supports streams, and has a learner check an append's conditions and moves. The call
-     * submits nothing, and ends with one {@link SubmissionEffect.Answered}.
+     * Has a learner check an append's conditions and moves. The call submits nothing, and ends with one
+     * {@link SubmissionEffect.Answered}.
      *
      * @param log the log that the positions belong to; {@link LogId#UNKNOWN} means the present log
      */
     public void check(Object caller, LogId log, AtomicAppend append, long nowNanos) {
         inputNanos = nowNanos;
-        requireStreams(caller, () -> questions.check(log, append,
-                answer -> effects.addLast(new SubmissionEffect.Answered(caller, answer))));
+        questions.check(log, append, answer -> effects.addLast(new SubmissionEffect.Answered(caller, answer)));
     }
 
     /** Takes the answer to the {@link SubmissionEffect.Ask} with the given number. */
@@ -236,7 +214,7 @@ public final class SubmissionMachine {
                     calls.onOutcome(refused.firstSerial(), refused.count(), new ValueOutcome.Refused(refused.reason()));
             case ClientOutput.Unknown unknown -> calls.onOutcome(unknown.firstSerial(), unknown.count(),
                     new ValueOutcome.Unknown(unknown.session(), unknown.firstNumber()));
-            case ClientOutput.SessionOpened unused -> checkCache = checkCache.withPresentLog(presentLog.get());
+            case ClientOutput.SessionOpened unused -> {}
             case ClientOutput.SessionLost unused -> {}
         }
     }
@@ -244,7 +222,6 @@ public final class SubmissionMachine {
     /** Takes the outcome of consecutive values from a producer that gives no {@link ClientOutput}s. */
     public void onOutcome(long firstSerial, int count, ValueOutcome outcome, long nowNanos) {
         inputNanos = nowNanos;
-        checkCache = checkCache.withPresentLog(presentLog.get());
         calls.onOutcome(firstSerial, count, outcome);
     }
 

@@ -2,7 +2,6 @@ package io.synod.submission;
 
 import io.synod.client.ValueKey;
 import io.synod.client.output.RefusalReason;
-import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
@@ -78,19 +77,6 @@ class SubmissionRules {
      */
     boolean staysInLog(LogId ofPositions) {
         return ofPositions.isKnown();
-    }
-
-    /** Returns whether a learner that reports this protocol level supports streams (rule T12). */
-    boolean hasStreams(int level) {
-        return level >= Levels.STREAMS;
-    }
-
-    /**
-     * Returns whether the support for streams that learners confirmed in one log holds in the present log. A new log
-     * may have been restored from a backup that predates the upgrade to streams (rule T12).
-     */
-    boolean stillHasStreams(LogId confirmed, LogId present) {
-        return !present.isKnown() || present.equals(confirmed);
     }
 
     /**

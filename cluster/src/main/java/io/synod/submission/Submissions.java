@@ -191,8 +191,7 @@ public final class Submissions implements OutputSink {
     }
 
     /**
-     * Submits values in their order, as {@link SubmissionMachine#submit} describes. Call {@link #requireStreams} before
-     * you submit labeled values.
+     * Submits values in their order, as {@link SubmissionMachine#submit} describes.
      *
      * @param values one or more values; neither the list nor the values may be changed afterwards
      * @param keys the idempotency key of each value, null if none has one
@@ -236,9 +235,8 @@ public final class Submissions implements OutputSink {
     /**
      * Submits an append. The call may block while it waits for answers from learners, or for room.
      *
-     * <p>The first call asks the learners whether they support streams, as does the first call after the log has
-     * changed. If the caller names a {@code log}, a learner is also asked whether that is still the cluster's log. This
-     * question is skipped if the client writes to that log and one of its appends was decided in the last two seconds.
+     * <p>If the caller names a {@code log}, a learner is asked whether that is still the cluster's log. This question
+     * is skipped if the client writes to that log and one of its appends was decided in the last two seconds.
      * A learner is always asked about a position that neither the client nor {@linkplain #onRead a read} has reached.
      *
      * @param key the idempotency key; null if and only if {@link AtomicAppend#hasKey} is false
@@ -258,25 +256,6 @@ public final class Submissions implements OutputSink {
     }
 
     /**
-     * Checks that the cluster supports streams (rule T12), for a caller that is about to write. Until support is
-     * confirmed for the present log, each call waits for a learner's answer, and up to a second more for the others.
-     *
-     * @throws ImpossibleException if the cluster does not support streams, or no learner answers
-     */
-    public void requireStreams() throws ImpossibleException, InterruptedException {
-        var unused = validate(null);
-    }
-
-    /**
-     * Returns whether a repeat under an idempotency key may have another trace than the first attempt. The call waits
-     * and throws as {@link #requireStreams} does.
-     */
-    public boolean keysIgnoreTraces() throws ImpossibleException, InterruptedException {
-        requireStreams();
-        return checkCache.keysIgnoreTraces();
-    }
-
-    /**
      * Notes that a learner has served a log before an instance, so that no learner is asked whether the positions up to
      * there exist (rule T13). The learner may lag, or belong to a former log. The call does not block.
      */
@@ -285,7 +264,7 @@ public final class Submissions implements OutputSink {
     }
 
     /** Returns the log in which the append's positions are valid. */
-    private LogId validate(@Nullable EncodedAppend append) throws ImpossibleException, InterruptedException {
+    private LogId validate(EncodedAppend append) throws ImpossibleException, InterruptedException {
         LogId covered = checkCache.logFor(append, presentLog.get(), servedEnd.get(), System.nanoTime());
         if (covered != null) {
             return covered;
@@ -303,8 +282,8 @@ public final class Submissions implements OutputSink {
      * waits for the answer, and submits nothing.
      *
      * @param log the log that the positions belong to; {@link LogId#UNKNOWN} means the present log
-     * @throws ImpossibleException if the cluster does not support streams, a position belongs to another log or lies
-     *     beyond the end of the log, no learner answers, or the node has ended
+     * @throws ImpossibleException if a position belongs to another log or lies beyond the end of the log, no
+     *     learner answers, or the node has ended
      */
     public AppendFindings check(LogId log, AtomicAppend append) throws ImpossibleException, InterruptedException {
         SubmissionEffect end = await((call, nowNanos) -> machine.check(call, log, append, nowNanos));

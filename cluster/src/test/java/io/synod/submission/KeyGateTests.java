@@ -57,11 +57,6 @@ class KeyGateTests {
         }
 
         @Override
-        public int streamLevel() {
-            throw new AssertionError("no level is needed");
-        }
-
-        @Override
         public AppendFindings check(LogId log, AtomicAppend append) {
             throw new AssertionError("no check is needed");
         }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.client.output.EnvelopesNeeded;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.EnvelopePage;
@@ -30,11 +29,6 @@ class LearnerQuestionsTests {
             List.of(new AtomicAppend.Move("c", LogPosition.NOWHERE, LogPosition.NOWHERE)), List.of());
 
     private static class Learner implements StreamCalls {
-        @Override
-        public int streamLevel() {
-            return Levels.STREAMS;
-        }
-
         @Override
         public AppendFindings check(LogId log, AtomicAppend append) {
             return new AppendFindings(LOG, List.of(), List.of(LogPosition.NOWHERE), 0);
@@ -88,16 +82,8 @@ class LearnerQuestionsTests {
     }
 
     private static LearnerAnswer answerAfter(IOException failure) {
-        StreamCalls failing = new StreamCalls() {
-            @Override
-            public int streamLevel() throws IOException {
-                throw failure;
-            }
-
-            @Override
-            public AppendFindings check(LogId log, AtomicAppend append) throws IOException {
-                throw failure;
-            }
+        StreamCalls failing = (_, _) -> {
+            throw failure;
         };
         return StreamCalls.ask(new SubmissionEffect.AskCheck(1, failing, LOG, MOVE));
     }
@@ -135,18 +121,6 @@ class LearnerQuestionsTests {
         assertThat(((Remind) check().getLast()).afterNanos()).isEqualTo(2 * HostPolicy.WAIT_NANOS_MIN);
     }
 
-    @Test
-    void t12ALearnerThatHangsDelaysTheConfirmationByASecond() {
-        List<SubmissionEffect> asked = after(() -> questions.confirmStreams(_ -> results.add("yes"), results::add));
-        List<SubmissionEffect> waiting = answer(asked.getLast());
-        assertThat(results).isEmpty();
-        assertThat(remind(waiting.getFirst())).isEmpty();
-        assertThat(nowNanos).isEqualTo(LearnerQuestions.OBJECTIONS_NANOS);
-        assertThat(results).containsExactly("yes");
-        assertThat(answer(asked.getFirst())).isEmpty();
-        assertThat(results).hasSize(1);
-    }
-
     /** Fetches instance 5, and lets the learners give these answers in turn. */
     private void fetch(LearnerAnswer... answers) {
         List<SubmissionEffect> next =
@@ -170,8 +144,8 @@ class LearnerQuestionsTests {
     void envelopesOfAnotherLogAreNotTakenAndTheLastFailureIsNamed() {
         fetch(new LearnerAnswer.Fetched(
                 new EnvelopePage(new LogId(8), 5, List.of(new EnvelopePage.Instance(0, Bytes.EMPTY, List.of())))),
-                new LearnerAnswer.Silent("it is of a version before 0.5.0"));
+                new LearnerAnswer.Silent("it cannot be reached"));
 
-        assertThat(results).containsExactly("no learner gives it (Learner: it is of a version before 0.5.0)");
+        assertThat(results).containsExactly("no learner gives it (Learner: it cannot be reached)");
     }
 }

@@ -11,7 +11,6 @@ import io.synod.client.output.EnvelopesNeeded;
 import io.synod.client.output.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
-import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.Quorums;
@@ -65,23 +64,14 @@ class SubmissionMachineTests {
             new AppendOutcome.Conflicting(LOG, List.of(new Conflict(false, "s", READ, LATER)));
 
     private static final class FakeLearner implements StreamCalls {
-        private int level = Levels.STREAMS;
         private boolean isSilent;
         private Kind kind = Kind.UNCHANGED;
         private LogPosition consumer = LogPosition.NOWHERE;
         private int consumerCount;
-        private int levelsAsked;
         private int checksAsked;
         /** The streams whose finding is not {@link #kind}. */
         private final Map<String, Kind> kinds = new HashMap<>();
         private long next = Long.MAX_VALUE;
-
-        @Override
-        public int streamLevel() throws IOException {
-            levelsAsked++;
-            requireAnswer();
-            return level;
-        }
 
         @Override
         public AppendFindings check(LogId log, AtomicAppend append) throws IOException, ImpossibleException {
@@ -325,7 +315,7 @@ class SubmissionMachineTests {
         give(1, CONFLICT);
         machine.append("sent", append(null), nowNanos);
         machine.submit("gathered", List.of(KEY), null, nowNanos);
-        machine.validate("validating", null, nowNanos);
+        machine.validate("validating", append(null).in(new LogId(8)), nowNanos);
         assertThat(effects()).hasSize(2).hasOnlyElementsOfType(Ask.class);
         machine.onNodeEnded("why");
         ValueOutcome failed = new ValueOutcome.NodeFailed("why");
@@ -494,17 +484,6 @@ class SubmissionMachineTests {
         assertThat(submit(null, DECIDED)).isEqualTo(HELD);
     }
 
-    @Test
-    void t12AConfirmationFromBeforeTheLogWasKnownHoldsOnlyForTheFirstLog() {
-        presentLog = LogId.UNKNOWN;
-        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
-        presentLog = LOG;
-        machine.onOutput(new ClientOutput.SessionOpened(0, new SessionId(1, 0)), nowNanos);
-        presentLog = new LogId(8);
-        learner.level = Levels.OLDEST;
-        isImpossible(submit(null), Obstacle.NOT_UPGRADED, "synod upgrade");
-    }
-
     private static void isImpossible(AppendOutcome outcome, Obstacle obstacle, String message) {
         assertThat(outcome).isInstanceOfSatisfying(AppendOutcome.Impossible.class, impossible -> {
             assertThat(impossible.obstacle()).isEqualTo(obstacle);
@@ -515,7 +494,7 @@ class SubmissionMachineTests {
     @Test
     void appendsThatHoldAskLearnersOnlyOnce() {
         assertThat(List.of(submit(null, DECIDED), submit(null, DECIDED))).containsOnly(HELD);
-        assertThat(learner.levelsAsked).isOne();
+        assertThat(learner.checksAsked).isOne();
     }
 
     @Test
@@ -605,29 +584,6 @@ class SubmissionMachineTests {
     void t11PositionsOfAnotherLogAreRefusedBeforeAnythingIsSubmitted() {
         logOfPositions = new LogId(8);
         isImpossible(submit(null), Obstacle.OTHER_LOG, "of another log");
-    }
-
-    @Test
-    void t12NothingIsSubmittedUntilTheLogAndAllLearnersThatAnswerHaveStreams() {
-        learner.isSilent = true;
-        isImpossible(submit(null), Obstacle.UNAVAILABLE, "no answer");
-        learner.isSilent = false;
-        learners.addFirst(new FakeLearner());
-        for (int level : new int[] {0, Levels.OLDEST}) {
-            learner.level = level;
-            isImpossible(submit(null), Obstacle.NOT_UPGRADED, "synod upgrade");
-        }
-        learner.level = Levels.STREAMS;
-        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
-    }
-
-    /** Its learners would deliver the bytes of an append as a value. */
-    @Test
-    void t12ALogThatWasRestoredFromBeforeTheUpgradeHasNoStreams() {
-        assertThat(submit(null, DECIDED)).isEqualTo(HELD);
-        presentLog = new LogId(8);
-        learner.level = Levels.OLDEST;
-        isImpossible(submit(null), Obstacle.NOT_UPGRADED, "synod upgrade");
     }
 
     @Test

@@ -11,7 +11,6 @@ import io.synod.client.output.ClientOutput;
 import io.synod.client.output.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
-import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
@@ -125,21 +124,19 @@ class SubmissionsTests {
         }
     }
 
-    /** A learner that reports its level only when the test lets it, and whose checks throw. */
+    /** A learner that answers only when the test lets it. A check that names no log throws. */
     private static final class HeldLearner implements StreamCalls {
         private final Semaphore asked = new Semaphore(0);
         private final Semaphore answers = new Semaphore(0);
 
         @Override
-        public int streamLevel() throws InterruptedException {
+        public AppendFindings check(LogId log, AtomicAppend append) throws InterruptedException {
+            if (!log.isKnown()) {
+                throw new IllegalArgumentException("not understood");
+            }
             asked.release();
             answers.acquire();
-            return Levels.STREAMS;
-        }
-
-        @Override
-        public AppendFindings check(LogId log, AtomicAppend append) {
-            throw new IllegalArgumentException("not understood");
+            return new AppendFindings(log, List.of(), List.of(), 0);
         }
     }
 
@@ -197,7 +194,7 @@ class SubmissionsTests {
 
     @Test
     void appendsWithoutAKeyGetOneOutcomeEach() throws Exception {
-        learner.answers.release();
+        learner.answers.release(2);
         CompletableFuture<AppendOutcome> alice = append("alice");
         CompletableFuture<AppendOutcome> bob = append("bob");
         decide(1, 2);
@@ -231,7 +228,6 @@ class SubmissionsTests {
 
     @Test
     void anExceptionOfACheckReachesItsCallerAndTheNodeGoesOn() throws Exception {
-        learner.answers.release();
         assertThatThrownBy(() -> submissions.check(LogId.UNKNOWN, appendOf("a"))).hasMessage("not understood");
         CompletableFuture<ValueOutcome> value = submit(Bytes.ofUtf8("a"), null);
         decide(1);
@@ -259,7 +255,8 @@ class SubmissionsTests {
 
     private CompletableFuture<AppendOutcome> append(String value) throws InterruptedException {
         CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
-        submissions.submit(appendOf(value), null, LogId.UNKNOWN, outcome::complete);
+        // An append that names its log needs a learner, until an append has been decided in that log.
+        submissions.submit(appendOf(value), null, new LogId(7), outcome::complete);
         return outcome;
     }
 

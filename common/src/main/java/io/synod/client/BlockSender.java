@@ -213,7 +213,7 @@ final class BlockSender {
             Effects effects) {
         int valuesRoom = Math.min(window.values() - onTheWay, sessionWindow - outstanding.sealedValues());
         int entryBytesMax = Math.min(blockBytesMax, ValueBlocks.bytesMax(settings.valueBytesMax()));
-        while (valuesRoom > 0 && outstanding.waitingValues() > 0) {
+        while (valuesRoom > 0 && outstanding.maySeal()) {
             long bytesRoom = settings.windowBytes() - outstanding.sealedBytes();
             if (bytesRoom <= 0 || outstanding.isKeyedNext() && outstanding.blocks().size() >= locator.room()) {
                 break;

@@ -344,7 +344,7 @@ public final class Client implements Role {
                 producer.begin(nowNanos);
                 learner.expectNonce(producer.nonceHigh(), producer.nonceLow());
             }
-            producer.onRound(nowNanos, effects);
+            producer.onRound(learner.membersLevel(), nowNanos, effects);
         }
         locator.onRound(nowNanos, effects);
         releaseOutcomes(effects);

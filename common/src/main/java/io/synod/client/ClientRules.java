@@ -1,7 +1,10 @@
 package io.synod.client;
 
 import io.synod.client.output.RefusalReason;
+import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.message.KeyLocated;
+import io.synod.protocol.stream.LabeledValue;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +13,14 @@ import org.jspecify.annotations.Nullable;
  * override it and break the rule on purpose.
  */
 class ClientRules {
+
+    /**
+     * Returns whether a value must wait until the leader has raised the log's protocol level (rule T12). Level 2 reads
+     * an append as a plain value, and level 3 takes a repeat with another trace for another value.
+     */
+    boolean holds(Bytes value, int level) {
+        return level < Levels.BOUND && LabeledValue.isMarked(value);
+    }
 
     /**
      * Returns the reason for refusing undelivered values, or null to report their outcome as unknown. Values are

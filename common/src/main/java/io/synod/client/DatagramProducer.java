@@ -313,7 +313,9 @@ final class DatagramProducer {
                 : outstanding.oldestNanos() + settings.deadlineNanos();
     }
 
-    void onRound(long nowNanos, Effects effects) {
+    /** @param level the protocol level of the members that decide the log's next instance */
+    void onRound(int level, long nowNanos, Effects effects) {
+        outstanding.useLevel(level);
         lastRoundNanos = nowNanos;
         expire(nowNanos, effects);
         if (state == State.IDLE) {

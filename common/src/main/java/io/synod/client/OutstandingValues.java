@@ -4,6 +4,7 @@ import io.synod.client.output.ClientOutput;
 import io.synod.client.output.RefusalReason;
 import io.synod.client.pacing.ResendTimeout;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EntryWriter;
@@ -55,6 +56,7 @@ final class OutstandingValues {
 
     private long nextSerial = 1;
     private long nextNumber = 1;
+    private int level = Levels.OLDEST;
     private int waitingValues;
     private long waitingBytes;
     private int sealedValues;
@@ -90,6 +92,16 @@ final class OutstandingValues {
     /** Whether the first waiting value has a key; a value must be waiting. */
     boolean isKeyedNext() {
         return waiting.getFirst().key != null;
+    }
+
+    /** Sets the protocol level of the members that decide the log's next instance. */
+    void useLevel(int newLevel) {
+        level = newLevel;
+    }
+
+    /** Whether a value waits, and may be put into a block now. */
+    boolean maySeal() {
+        return waitingValues > 0 && !rules.holds(waiting.getFirst().next(), level);
     }
 
     long nextNumber() {
@@ -144,7 +156,8 @@ final class OutstandingValues {
         writer.beginValues(session, nextNumber);
         while (submission != null && submission.key == null && count < valuesMax) {
             Bytes value = submission.next();
-            if (count > 0 && writer.length() + EntryWriter.VALUE_OVERHEAD_BYTES + value.length() > bytesMax) {
+            if (count > 0 && writer.length() + EntryWriter.VALUE_OVERHEAD_BYTES + value.length() > bytesMax
+                    || rules.holds(value, level)) {
                 break;
             }
             writer.value(value);
@@ -380,8 +393,8 @@ final class OutstandingValues {
 
     /**
      * Refuses the atomic appends that wait to be sent, because the client has changed to another log. An append may
-     * name positions of the former log, and the new log may not support streams (rules T11, T12). Outcomes must keep
-     * their order, so all waiting values before the last append are refused too.
+     * name positions of the former log (rule T11). Outcomes must keep their order, so all waiting values before the
+     * last append are refused too.
      *
      * @param withObjects whether the values of replicated objects are treated like appends (rule O4)
      */

@@ -75,6 +75,12 @@ public final class ClientLearner implements Role {
         return decisions.delivered();
     }
 
+    /** The protocol level of the members that decide the next instance. */
+    public int membersLevel() {
+        Membership members = decisions.members();
+        return members == null ? Levels.OLDEST : members.level();
+    }
+
     /**
      * Follows a session that is about to be opened. The nonce identifies the log entry that will open the session. Call
      * this after {@link LearnerStarted} and before that entry is sent. {@link SessionOpened} then names the session.

@@ -11,6 +11,7 @@ import io.synod.learner.output.LearnerStarted;
 import io.synod.learner.output.LearnerStopped;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.EnvelopePage;
@@ -45,6 +46,7 @@ class ClientCatchUpTests {
     }
 
     private Sent append(List<AtomicAppend.Value> values, List<AtomicAppend.Move> moves) {
+        cluster.useLevel(Levels.BOUND);
         ValueKey standIn = new ValueKey(AtomicAppend.STAND_IN_KEY, Digest.of(AtomicAppend.STAND_IN_KEY),
                 new ValueDigests(Digest.NONE, Digest.NONE));
         cluster.client.submit(0, standIn, AtomicAppend.of(false, values, moves, List.of()).toBytes(),

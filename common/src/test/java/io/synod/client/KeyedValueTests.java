@@ -10,6 +10,7 @@ import io.synod.client.output.ClientOutput;
 import io.synod.client.output.RefusalReason;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Digest;
+import io.synod.protocol.Levels;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
@@ -17,7 +18,9 @@ import io.synod.protocol.message.KeyLocated;
 import io.synod.protocol.message.LocateKey;
 import io.synod.protocol.message.SubmitRefused;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.protocol.stream.Labels;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Values with an idempotency key: what stands under the key is the outcome, and only a learner can tell. */
@@ -164,6 +167,34 @@ class KeyedValueTests {
         cluster.pass(3_000);
 
         assertThat(cluster.client.expectLog(ScriptedCluster.LOG)).isFalse();
+    }
+
+    @Test
+    void t12AnAppendAndTheValuesBehindItWaitUntilTheLevelIsRaised() {
+        cluster.useLevel(Levels.LINKS);
+        Bytes append = AtomicAppend.of(true, List.of(new AtomicAppend.Value(Labels.NONE, Bytes.ofUtf8("a"))),
+                List.of(), List.of()).toBytes();
+        var unused = cluster.client.submit(0, ValueKey.of(Bytes.ofUtf8("k"), append), append, cluster.nowNanos());
+        cluster.submit("behind");
+        cluster.pass(1_000);
+        assertThat(cluster.takeSent()).isEmpty();
+
+        cluster.useLevel(Levels.BOUND);
+
+        assertThat(cluster.takeSent()).singleElement().satisfies(sent -> assertThat(sent.entries()).hasSize(2));
+    }
+
+    @Test
+    void t12ALabeledValueIsRefusedAsNotSentIfTheLevelStaysLow() {
+        ScriptedCluster old = ScriptedCluster.open(ScriptedCluster.SETTINGS.withDeadlineNanos(1_000_000_000));
+        Bytes labeled = new Labels(List.of("s"), Map.of()).attachTo(Bytes.ofUtf8("b"));
+        var unused = old.client.submit(0, List.of(Bytes.ofUtf8("plain"), labeled), old.nowNanos());
+        old.round();
+        old.decideAll();
+
+        old.pass(1_001);
+
+        assertThat(old.outputs).hasSize(2).endsWith(new ClientOutput.Refused(0, 2, 1, RefusalReason.NOT_SENT));
     }
 
     private void announce(long instance, long number, String value) {

@@ -171,6 +171,13 @@ final class ScriptedCluster {
         carryOut();
     }
 
+    /** Tells the client that the members of the log are at a protocol level. */
+    void useLevel(int level) {
+        Membership members = Membership.configured(level, LAYOUT, Quorums.majority(LAYOUT.acceptors()), 1);
+        client.onMemberships(Memberships.configured(log, members), nowNanos, effects);
+        round();
+    }
+
     void stop() {
         client.onStop(nowNanos, effects);
         carryOut();

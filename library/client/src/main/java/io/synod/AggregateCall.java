@@ -251,8 +251,6 @@ final class AggregateCall<S, T> {
                 folded = stateAfter(on.state(), values);
                 encoded = encode(values);
             }
-        } catch (InterruptedException e) {
-            throw e;
         } catch (Exception | AssertionError e) {
             thrown = e;
         }
@@ -279,14 +277,14 @@ final class AggregateCall<S, T> {
         return state;
     }
 
-    private AtomicAppend encode(List<AtomicAppend.Value> values) throws InterruptedException {
+    private AtomicAppend encode(List<AtomicAppend.Value> values) {
         if (decided.conditions.size() >= StreamLimits.CONDITIONS_MAX) {
             throw new IllegalArgumentException("a command has " + decided.conditions.size()
                     + " conditions beside that of its stream; must have fewer than " + StreamLimits.CONDITIONS_MAX);
         }
         AtomicAppend append = Log.atomic(decided, values);
         span = span == null ? log.traced().start(decided) : span;
-        TraceContext trace = span == null || command.isAlone() ? null : log.traceOf(span, decided);
+        TraceContext trace = span == null || command.isAlone() ? null : TracedCalls.contextOf(span);
         return trace == null ? append : trace.addTo(append, ProtocolLimits.VALUE_BYTES_USUAL);
     }
 

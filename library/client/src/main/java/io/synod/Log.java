@@ -169,15 +169,13 @@ public final class Log<T> {
     }
 
     private CompletableFuture<Position> submit(Append<? extends T> append, List<AtomicAppend.Value> values,
-            long mark, @Nullable TraceContext offered) {
+            long mark, @Nullable TraceContext trace) {
         String key = append.key;
         CompletableFuture<Position> position = futureOf(append);
         try {
-            TraceContext trace = offered == null || key == null || appender.keysIgnoreTraces() ? offered : null;
             if (append.isLoneValue()) {
                 // A single value without conditions or moves cannot conflict, so it is batched like a plain value.
                 Bytes labeled = values.getFirst().labels().attachTo(values.getFirst().bytes());
-                appender.requireStreams();
                 return submit(trace == null ? labeled : trace.addTo(labeled, tracedBytesMax()), key);
             }
             AtomicAppend atomic = atomic(append, values).withMark(mark);
@@ -192,8 +190,7 @@ public final class Log<T> {
     }
 
     /** An append that is refused for its trace is submitted again, and later values would overtake it meanwhile. */
-    private int tracedBytesMax() throws StreamCalls.ImpossibleException, InterruptedException {
-        appender.requireStreams();
+    private int tracedBytesMax() throws InterruptedException {
         return learners.valueLimit().bytes(appender::submitAll);
     }
 
@@ -212,15 +209,6 @@ public final class Log<T> {
                         placeOf(move.to()), move.epoch())),
                 mapped(append.conditions,
                         condition -> new AtomicAppend.Condition(condition.stream(), placeOf(condition.since()))));
-    }
-
-    @Nullable
-    TraceContext traceOf(Tracing.Span span, Append<?> append) throws InterruptedException {
-        try {
-            return append.key == null || appender.keysIgnoreTraces() ? TracedCalls.contextOf(span) : null;
-        } catch (StreamCalls.ImpossibleException e) {
-            throw exceptionOf(e.outcome());
-        }
     }
 
     /** Submits the append of an aggregate. Other commands wait for it, so every failure becomes an outcome. */
@@ -358,7 +346,7 @@ public final class Log<T> {
             case GONE, OTHER_LOG -> new LogGoneException(impossible.message());
             case UNAVAILABLE -> new RefusedException(RefusedException.Reason.UNAVAILABLE, impossible.message());
             case DENIED -> new DeniedException(impossible.message());
-            case NOT_UPGRADED, BEYOND_THE_END, TOO_MANY_CONSUMERS -> new SynodException(impossible.message());
+            case BEYOND_THE_END, TOO_MANY_CONSUMERS -> new SynodException(impossible.message());
         };
     }
 

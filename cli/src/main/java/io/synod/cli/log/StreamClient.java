@@ -82,7 +82,7 @@ public final class StreamClient implements AutoCloseable {
         return new CommandFailure(switch (impossible.obstacle()) {
             case GONE -> ExitStatus.GONE;
             case UNAVAILABLE -> ExitStatus.UNREACHABLE;
-            case NOT_UPGRADED, OTHER_LOG, BEYOND_THE_END, TOO_MANY_CONSUMERS, DENIED -> ExitStatus.REFUSED;
+            case OTHER_LOG, BEYOND_THE_END, TOO_MANY_CONSUMERS, DENIED -> ExitStatus.REFUSED;
         }, impossible.message());
     }
 

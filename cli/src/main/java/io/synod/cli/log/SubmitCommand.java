@@ -125,9 +125,6 @@ public final class SubmitCommand extends Subcommand {
         try (Callbacks callbacks = new Callbacks();
                 Appender appender = new Appender(access.submitter(), learners, callbacks, true);
                 OnSignal _ = OnSignal.undo(() -> drain(appender, err()))) {
-            if (!labels.isEmpty()) {
-                appender.requireStreams();
-            }
             @Nullable CommandFailure mistake = submitInput(appender, report, valueBytesMax);
             SubmitTally tally = report.await(submitted);
             if (appender.submitter() instanceof NodeSubmitter own) {
@@ -143,8 +140,6 @@ public final class SubmitCommand extends Subcommand {
             return tally.status(appender.hasOpenedSession());
         } catch (Failure e) {
             throw new CommandFailure(ExitStatus.FAILED, "" + e.getMessage(), e);
-        } catch (StreamCalls.ImpossibleException e) {
-            throw StreamClient.failure(e.outcome());
         }
     }
 

@@ -14,7 +14,6 @@ import io.synod.node.schema.RecordJson;
 import io.synod.node.sharing.Resource;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.TraceContext;
-import io.synod.submission.StreamCalls;
 import io.synod.submission.Submissions;
 import io.synod.submission.concurrent.ByteBudget;
 import io.synod.submission.concurrent.Timeouts;
@@ -110,8 +109,6 @@ final class SubmitHandlers {
             return trace == null ? submit(write) : submitTraced(write, trace);
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(e.getMessage() + ". Nothing is submitted.");
-        } catch (StreamCalls.ImpossibleException e) {
-            throw AppendProblems.of(e.outcome());
         } catch (TimeoutException _) {
             throw unknown("The client's loop gave no outcome in time; the value may be decided.", null, null);
         } catch (InterruptedException _) {
@@ -123,9 +120,9 @@ final class SubmitHandlers {
     }
 
     private Placed submitTraced(PostedWrite write, TraceContext trace)
-            throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
+            throws InterruptedException, ExecutionException, TimeoutException {
         PostedWrite traced = write.with(trace, valueBytesMax);
-        if (traced.equals(write) || (write.key() != null && !appends.keysIgnoreTraces())) {
+        if (traced.equals(write)) {
             return submit(write);
         }
         try {
@@ -139,8 +136,7 @@ final class SubmitHandlers {
         }
     }
 
-    private Placed submit(PostedWrite write)
-            throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
+    private Placed submit(PostedWrite write) throws InterruptedException, ExecutionException, TimeoutException {
         return switch (write) {
             case PostedWrite.Value value -> submitValue(value);
             case PostedWrite.Append append -> submitAppend(append);
@@ -148,10 +144,7 @@ final class SubmitHandlers {
     }
 
     private Placed submitValue(PostedWrite.Value value)
-            throws StreamCalls.ImpossibleException, InterruptedException, ExecutionException, TimeoutException {
-        if (value.hasLabels()) {
-            appends.requireStreams();
-        }
+            throws InterruptedException, ExecutionException, TimeoutException {
         try {
             // A timed wait would wake the JDK's timer thread twice for each request.
             return outcome(timeouts.limit(submissions.apply(value.bytes(), value.key())).get());

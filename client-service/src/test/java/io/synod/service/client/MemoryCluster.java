@@ -62,7 +62,7 @@ public final class MemoryCluster implements AutoCloseable {
 
     public MemoryCluster() {
         replicaLoop = loop(host, NodeType.REPLICA, 11, this::note, List.of(
-                new Acceptor(AcceptorSettings.of(0, LAYOUT, QUORUMS).withFormingLevel(Levels.STREAMS),
+                new Acceptor(AcceptorSettings.of(0, LAYOUT, QUORUMS).withFormingLevel(Levels.OWN.highest()),
                         new AcceptorReplay(new StorageId(1, 7)).recovery(), new SplittableRandom(2)),
                 new Proposer(ProposerSettings.of(0, LAYOUT, QUORUMS), 11, new SplittableRandom(3)),
                 new Learner(LearnerSettings.of(0, LAYOUT, QUORUMS), LearnerRecovery.empty(new StorageId(1, 8)),
@@ -104,11 +104,6 @@ public final class MemoryCluster implements AutoCloseable {
 
     /** Answers as a learner would if all labeled values belonged to one stream, and every condition had failed. */
     private final class OneStream implements StreamCalls {
-        @Override
-        public int streamLevel() {
-            return Levels.STREAMS;
-        }
-
         @Override
         public KeyFindings findKeys(List<Digest> keys) {
             return KeyFindings.none(logId, KeyFindings.State.NEEDLESS);

@@ -19,7 +19,7 @@ import java.util.Objects;
 /** Asks a learner in another process about streams and keys, and for trimmed instances. */
 public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
 
-    /** The URL path that both {@link #streamLevel} and {@link #check} call. */
+    /** The URL path that {@link #check} calls. */
     public static final String PATH = "/peer/streams";
 
     /** The URL path that {@link #envelopes} calls. */
@@ -30,24 +30,12 @@ public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
     /** The status with which a learner refuses to check a position beyond the end of the log. */
     public static final int BEYOND_THE_END = 416;
 
-    private static final Duration LEVEL_MAX = Duration.ofSeconds(3);
+    private static final Duration KEYS_MAX = Duration.ofSeconds(3);
     private static final Duration ENVELOPES_MAX = Duration.ofSeconds(5);
     private static final Duration CHECK_MAX = Duration.ofSeconds(15);
 
     public HttpStreamCalls(ServiceCalls calls, PeerAddress address) {
         this(new HttpEndpoint(calls, address));
-    }
-
-    @Override
-    public int streamLevel() throws IOException {
-        ServiceCalls.Answer answer = learner.call(PATH, null, LEVEL_MAX);
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-            return 0;
-        }
-        if (answer.status() != HttpURLConnection.HTTP_OK || answer.body().length != 1) {
-            throw new IOException(refusal(answer.status(), answer.body()));
-        }
-        return answer.body()[0];
     }
 
     @Override
@@ -91,7 +79,7 @@ public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
     @Override
     public KeyFindings findKeys(List<Digest> keys) throws IOException, InterruptedException {
         Endpoint.Reply answer = learner.send("POST", KEYS_PATH, Map.of("Content-Type", "application/octet-stream"),
-                Endpoint.Body.of(KeyFindings.question(keys)), LEVEL_MAX);
+                Endpoint.Body.of(KeyFindings.question(keys)), KEYS_MAX);
         if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
             return KeyFindings.none(LogId.UNKNOWN, KeyFindings.State.NO_INDEX);
         }

@@ -44,8 +44,6 @@ public sealed interface AppendOutcome {
 
     /** Why an append could not be checked or carried out. */
     enum Obstacle {
-        /** The cluster has not been upgraded to support streams (rule T12). */
-        NOT_UPGRADED,
         /** A condition names a position that the log no longer retains (rule T6). */
         GONE,
         /** A position in the append belongs to another log (rule T11). */

@@ -10,9 +10,6 @@ public sealed interface LearnerAnswer {
     /** An answer that can end a call. */
     sealed interface Conclusive extends LearnerAnswer {}
 
-    /** The result of {@link io.synod.submission.StreamCalls#streamLevel}. */
-    record Level(int level) implements LearnerAnswer {}
-
     /** The result of {@link io.synod.submission.StreamCalls#envelopes}. */
     record Fetched(EnvelopePage page) implements LearnerAnswer {}
 

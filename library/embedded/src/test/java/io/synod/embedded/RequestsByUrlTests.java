@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class RequestsByUrlTests {
 
-    private static final String LEVEL = "GET /peer/streams";
     private static final String SEARCH = "POST /peer/streams";
 
     @TempDir
@@ -93,12 +92,13 @@ class RequestsByUrlTests {
     }
 
     @Test
-    void theFirstAppendClaimsItsSessionWhileItAsksForTheLevel() throws Exception {
-        FutureTask<Position> appended = new FutureTask<>(() -> log.append(Append.of("v").to("s")).join());
+    void theFirstAppendClaimsItsSessionWhileItAsksAboutItsPosition() throws Exception {
+        Append<String> append = Append.of("v").to("t").ifUnchanged(members.synod(1).log(Codec.TEXT).stream("t").read());
+        FutureTask<Position> appended = new FutureTask<>(() -> log.append(append).join());
         Thread.ofPlatform().daemon().start(appended);
 
         assertThat(Arrays.asList(tap.awaitRequest(), tap.awaitRequest())).as("before any answer")
-                .containsExactlyInAnyOrder(CLAIM, LEVEL);
+                .containsExactlyInAnyOrder(CLAIM, SEARCH);
         tap.release();
         var _ = appended.get();
 
@@ -112,7 +112,7 @@ class RequestsByUrlTests {
         var _ = log.stream("s").read();
         assertThat(log.consumer("nobody").position()).isNull();
 
-        assertThat(tap.takeRequests()).contains(LEVEL).doesNotContain(CLAIM);
+        assertThat(tap.takeRequests()).contains(SEARCH).doesNotContain(CLAIM);
     }
 
     @Test

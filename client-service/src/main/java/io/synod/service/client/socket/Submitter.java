@@ -2,7 +2,6 @@ package io.synod.service.client.socket;
 
 import io.synod.boot.http.Handshakes;
 import io.synod.boot.http.SocketTokens;
-import io.synod.boot.submit.AppendProblems;
 import io.synod.boot.submit.AppendRequest;
 import io.synod.node.access.Rights;
 import io.synod.node.access.TokenWatch;
@@ -14,7 +13,6 @@ import io.synod.node.sharing.Share;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Labels;
-import io.synod.submission.StreamCalls;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -160,14 +158,9 @@ final class Submitter implements EndingWebSocket {
         try {
             List<Bytes> labeled =
                     labels.isEmpty() ? batch.values() : batch.values().stream().map(labels::attachTo).toList();
-            if (!labels.isEmpty()) {
-                submitters.requireStreams();
-            }
             submit(new ValueBatch(batch.number(), labeled), format);
         } catch (IllegalArgumentException e) {
             refuse(batch.number(), batch.values().size(), ProblemException.badRequest(e));
-        } catch (StreamCalls.ImpossibleException e) {
-            refuse(batch.number(), batch.values().size(), AppendProblems.of(e.outcome()));
         }
     }
 

@@ -7,7 +7,6 @@ import io.synod.node.sharing.Sharing;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
-import io.synod.submission.StreamCalls;
 import io.synod.submission.Submissions;
 import io.synod.submission.concurrent.ByteBudget;
 import io.synod.submission.outcome.AppendOutcome;
@@ -86,10 +85,6 @@ public final class Submitters implements SmartLifecycle {
         sharing.pool(Resource.SUBMIT_SOCKETS).setLimit(MAX, open::size);
         sharing.pool(Resource.FRAME_BYTES).setLimit(frameBytesMax, frames::taken);
         sharing.pool(Resource.SUBMITTED_BYTES).setLimit(bytesMax, () -> bytesMax - room.availablePermits());
-    }
-
-    void requireStreams() throws StreamCalls.ImpossibleException, InterruptedException {
-        submissions.requireStreams();
     }
 
     /** Returns the memory budget for frames that arrive in parts. A frame counts until its values are submitted. */

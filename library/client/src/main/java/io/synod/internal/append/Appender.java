@@ -167,16 +167,6 @@ public final class Appender implements AutoCloseable {
         submissions.onRead(log, nextInstance);
     }
 
-    /** See {@link Submissions#requireStreams}. */
-    public void requireStreams() throws StreamCalls.ImpossibleException, InterruptedException {
-        submissions.requireStreams();
-    }
-
-    /** See {@link Submissions#keysIgnoreTraces}. */
-    public boolean keysIgnoreTraces() throws StreamCalls.ImpossibleException, InterruptedException {
-        return submissions.keysIgnoreTraces();
-    }
-
     /** See {@link Submissions#check}. */
     public AppendFindings check(LogId log, AtomicAppend append)
             throws StreamCalls.ImpossibleException, InterruptedException {

@@ -175,15 +175,6 @@ public final class ConnectedLearner extends CalledLearner {
     private record Checks(StreamCalls calls) implements StreamCalls {
 
         @Override
-        public int streamLevel() throws IOException, InterruptedException {
-            try {
-                return calls.streamLevel();
-            } catch (Failure e) {
-                throw translated(e);
-            }
-        }
-
-        @Override
         public AppendFindings check(LogId log, AtomicAppend append)
                 throws IOException, InterruptedException, StreamCalls.ImpossibleException {
             try {

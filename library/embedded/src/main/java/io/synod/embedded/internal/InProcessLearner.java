@@ -197,11 +197,6 @@ final class InProcessLearner implements LearnerCalls {
         }
 
         @Override
-        public int streamLevel() throws IOException, InterruptedException {
-            return ask(InProcessStreamCalls::streamLevel);
-        }
-
-        @Override
         public AppendFindings check(LogId log, AtomicAppend append)
                 throws IOException, InterruptedException, ImpossibleException {
             return ask(calls -> calls.check(log, append));

@@ -19,15 +19,6 @@ import java.util.List;
 public record InProcessStreamCalls(StreamChecks checks) implements StreamCalls.InThisProcess {
 
     @Override
-    public int streamLevel() throws IOException, InterruptedException {
-        try {
-            return checks.level();
-        } catch (ProblemException e) {
-            throw new IOException(e.getMessage(), e);
-        }
-    }
-
-    @Override
     public AppendFindings check(LogId log, AtomicAppend append)
             throws IOException, InterruptedException, ImpossibleException {
         try {

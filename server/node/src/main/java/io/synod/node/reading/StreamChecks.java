@@ -71,7 +71,8 @@ public final class StreamChecks {
     }
 
     /**
-     * Returns the protocol level at which the log is read. Whoever asks is about to use streams, so the index begins.
+     * Returns the protocol level at which the log is read. Clients of 0.7.0 ask before they use streams, so the index
+     * begins.
      */
     public int level() throws InterruptedException {
         index.start();

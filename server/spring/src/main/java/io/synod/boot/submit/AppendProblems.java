@@ -53,8 +53,7 @@ public final class AppendProblems {
             case GONE -> ProblemException.gone(detail);
             case OTHER_LOG -> ProblemException.conflict(ProblemType.OTHER_LOG, detail);
             case TOO_MANY_CONSUMERS -> ProblemException.conflict(ProblemType.TOO_MANY_CONSUMERS, detail);
-            case NOT_UPGRADED, UNAVAILABLE, DENIED ->
-                    ProblemException.unavailable(ProblemType.NOT_SUBMITTED, detail);
+            case UNAVAILABLE, DENIED -> ProblemException.unavailable(ProblemType.NOT_SUBMITTED, detail);
         };
     }
 }

@@ -29,7 +29,7 @@ public sealed interface PostedWrite {
     Bytes key();
 
     /** @param bytes the value with its labels attached */
-    record Value(Bytes bytes, boolean hasLabels, @Nullable Bytes key) implements PostedWrite {}
+    record Value(Bytes bytes, @Nullable Bytes key) implements PostedWrite {}
 
     /** @param log the log that the append's positions are of; unknown for the present one */
     record Append(AtomicAppend append, LogId log, @Nullable Bytes key) implements PostedWrite {}
@@ -61,7 +61,7 @@ public sealed interface PostedWrite {
     /** Returns this write with a trace on each value that can take it, within so many bytes for the whole write. */
     default PostedWrite with(TraceContext trace, int bytesMax) {
         return switch (this) {
-            case Value value -> new Value(trace.addTo(value.bytes, bytesMax), value.hasLabels, value.key);
+            case Value value -> new Value(trace.addTo(value.bytes, bytesMax), value.key);
             case Append append -> new Append(trace.addTo(append.append, bytesMax), append.log, append.key);
         };
     }
@@ -72,7 +72,7 @@ public sealed interface PostedWrite {
         Rights rights = request.rights();
         rights.requireValue(labeled, key != null);
         request.share().admitValue(labeled, key != null);
-        return new Value(labeled, !labels.isEmpty(), key == null ? null : rights.keyFor(key, labeled));
+        return new Value(labeled, key == null ? null : rights.keyFor(key, labeled));
     }
 
     private static Append append(Request request, byte[] body, @Nullable Bytes key) {

@@ -121,17 +121,12 @@ public final class Calls {
         servedEnd = servedEnd.then(new ServedEnd(log, nextInstance));
     }
 
-    /** As {@link Submissions#requireStreams}. */
-    public void requireStreams(Runnable confirmed, Consumer<AppendOutcome.Impossible> impossible) {
-        validate(null, _ -> confirmed.run(), impossible);
-    }
-
     /** As {@link Submissions#check}. */
     public void check(LogId log, AtomicAppend append, Consumer<LearnerAnswer.Conclusive> answer) {
         queue(nowNanos -> machine.check(new Asking(_ -> {}, answer), log, append, nowNanos));
     }
 
-    private void validate(@Nullable EncodedAppend append, Consumer<LogId> validated,
+    private void validate(EncodedAppend append, Consumer<LogId> validated,
             Consumer<AppendOutcome.Impossible> failed) {
         LogId covered = machine.checkCache().logFor(append, presentLog.get(), servedEnd, host.nowNanos());
         if (covered != null) {

@@ -84,11 +84,6 @@ public final class LearnerRequests {
         }
 
         @Override
-        public int streamLevel() throws IOException, InterruptedException {
-            return checks().streamLevel();
-        }
-
-        @Override
         public AppendFindings check(LogId named, AtomicAppend append)
                 throws IOException, InterruptedException, ImpossibleException {
             return checks().check(named, append);

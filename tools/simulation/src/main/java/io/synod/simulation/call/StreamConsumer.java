@@ -112,7 +112,7 @@ public final class StreamConsumer implements Application {
     private void run() {
         if (!closed) {
             isRunning = true;
-            host.calls().requireStreams(this::askPosition, this::runAgainAfter);
+            askPosition();
         }
     }
 

@@ -132,9 +132,9 @@ public final class Workload implements ClusterListener {
         cluster.listen(new Outages(around, random.fork("outages"), cluster));
     }
 
-    /** Starts each consumer once more on some host, if the run and the log have streams. All others must rest. */
+    /** Starts each consumer once more on some host, if clients use streams in this log. All others must rest. */
     public List<LastConsumer> startLastConsumers() {
-        if (options.load().streams() == 0 || !cluster.checker().log().hasStreams()) {
+        if (options.load().streams() == 0 || cluster.checker().level() < Levels.BOUND) {
             return List.of();
         }
         SeededRandom own = random.fork("last consumers");

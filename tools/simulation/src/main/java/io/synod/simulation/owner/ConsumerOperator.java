@@ -50,7 +50,7 @@ final class ConsumerOperator implements Application {
         }
     }
 
-    /** Sets the consumer back or deletes it as a script for version 0.4.0 does, by a move without an epoch. */
+    /** Sets the consumer back or deletes it by a move without an epoch. */
     private void setBack() {
         LogPosition from = consumer.check.position();
         if (from.instance() <= 1) {
@@ -70,7 +70,7 @@ final class ConsumerOperator implements Application {
                 });
     }
 
-    /** Moves the consumer past the value at which it is stuck, as a script for version 0.4.0 does. */
+    /** Moves the consumer past the value at which it is stuck, by a move without an epoch. */
     private void moveOn() {
         LogPosition from = consumer.check.position();
         LogPosition value = consumer.check.stuckAt();

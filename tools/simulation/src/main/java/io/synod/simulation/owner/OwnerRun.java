@@ -126,7 +126,7 @@ final class OwnerRun {
             OwnerHandler.start(this, claim, view.log(), view.position());
         } else if (wasClaiming && machine.phase() == ClaimMachine.Phase.WITHOUT_EPOCH) {
             count("without an epoch");
-            host.calls().requireStreams(() -> after(0, this::askPosition), _ -> after(0, this::release));
+            after(0, this::askPosition);
         } else if (reply instanceof ConsumerReply.Owned) {
             count("stood by");
         }

@@ -128,11 +128,6 @@ public final class LogMirror {
         return sessions.streams();
     }
 
-    /** Whether the log has reached a protocol level with streams. */
-    public boolean hasStreams() {
-        return sessions.hasStreams();
-    }
-
     /** The consumers after an instance; all instances up to it must be decided. */
     public Map<String, LogPosition> consumers(long instance) {
         return consumers.get((int) instance - 1);

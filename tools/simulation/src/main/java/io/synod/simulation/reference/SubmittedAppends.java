@@ -39,7 +39,7 @@ public final class SubmittedAppends {
         /** Its streams are unchanged, but learners have forgotten that of one. */
         TOO_OLD,
         CONSUMER_ELSEWHERE,
-        /** The log was restored to a level without streams, at which an append is a plain value. */
+        /** The log is at a level without streams, at which an append is a plain value. That breaks rule T12. */
         NOT_JUDGED;
 
         boolean isConflict() {
@@ -191,6 +191,7 @@ public final class SubmittedAppends {
         }
         checks.that(attempt.turnInPresentLog == 0, "S8", "%s has another turn in instance %d", attempt,
                 judged.instance);
+        checks.that(judged.verdict != Verdict.NOT_JUDGED, "T12", "%s is read as a plain value", attempt);
         attempt.turnInPresentLog = judged.instance;
         attempt.judgements.add(judged);
         checks.that(!attempt.isRefused || judged.verdict != Verdict.HELD, "T7", "%s was refused before", attempt);
@@ -230,8 +231,7 @@ public final class SubmittedAppends {
         boolean isTrue = switch (reason) {
             case CONFLICT -> attempt.had(judged -> judged.verdict.isConflict());
             case KEY_OF_ANOTHER_VALUE ->
-                    attempt.had(judged -> judged.verdict == Verdict.KEY_TAKEN || judged.verdict == Verdict.NOT_JUDGED
-                            || judged.mayCountAsAnother)
+                    attempt.had(judged -> judged.verdict == Verdict.KEY_TAKEN || judged.mayCountAsAnother)
                             || heldBeside(attempt).anyMatch(other -> !areSame(attempt.append, other.append));
             default -> true;
         };

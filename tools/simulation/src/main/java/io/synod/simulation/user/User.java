@@ -9,7 +9,6 @@ import io.synod.simulation.call.Writes;
 import io.synod.simulation.option.WorkloadOptions;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.EventQueue;
-import io.synod.submission.outcome.AppendOutcome;
 import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
@@ -27,9 +26,6 @@ public final class User implements Application {
     /** The same for the calls that may have to ask learners, and so take seconds where a learner is silent. */
     private static final int ASKING_MAX = 40;
 
-    /** A user who is told that the cluster has no streams submits plain values for this long. */
-    private static final long WITHOUT_STREAMS_NANOS = 2_000_000_000L;
-
     /** So many calls go by URL where the host has such a connection. The other calls contend with them. */
     private static final double URL_SHARE = 0.8;
 
@@ -45,7 +41,6 @@ public final class User implements Application {
     private int openWithKey;
     private int openByUrl;
     private int asking;
-    private long streamsFromNanos;
     private boolean isUp;
 
     public User(ClientHost host, WorkloadOptions load, EventQueue events, SeededRandom random, Writes writes,
@@ -107,19 +102,13 @@ public final class User implements Application {
         if (!isUp) {
             return;
         }
-        boolean usesStreams = load.streams() > 0 && asking < ASKING_MAX && events.nowNanos() >= streamsFromNanos;
+        boolean usesStreams = load.streams() > 0 && asking < ASKING_MAX;
         for (int callers = usesStreams ? random.pick(1, 1, 2, 4) : 1; callers > 0; callers--) {
             Calls calls = host.writesByUrl() && random.chance(URL_SHARE) ? host.calls() : someProducer();
             if (usesStreams && random.chance(0.7) && openCount() < OPEN_MAX) {
                 append(calls);
-            } else if (usesStreams && random.chance(0.3)) {
-                asking++;
-                calls.requireStreams(() -> {
-                    asking--;
-                    submitSome(calls, true);
-                }, this::onAsked);
             } else {
-                submitSome(calls, false);
+                submitSome(calls, usesStreams && random.chance(0.3));
             }
         }
     }
@@ -130,15 +119,7 @@ public final class User implements Application {
 
     private void append(Calls calls) {
         asking++;
-        writes.append(calls, name, appends.next(), this::onAsked);
-    }
-
-    private void onAsked(AppendOutcome outcome) {
-        asking--;
-        if (outcome instanceof AppendOutcome.Impossible impossible
-                && impossible.obstacle() == AppendOutcome.Obstacle.NOT_UPGRADED) {
-            streamsFromNanos = events.nowNanos() + WITHOUT_STREAMS_NANOS;
-        }
+        writes.append(calls, name, appends.next(), _ -> asking--);
     }
 
     private void submitSome(Calls calls, boolean isLabeled) {

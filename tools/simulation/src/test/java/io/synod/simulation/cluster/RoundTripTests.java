@@ -157,10 +157,8 @@ class RoundTripTests {
     }
 
     private void appendValue(Runnable done) {
-        host.calls().requireStreams(() -> writes.submit(host.calls(), "the test",
-                List.of(values.next(0, List.of(STREAM))), outcome -> onWritten(outcome, done)), refusal -> {
-                    throw new AssertionError(refusal);
-                });
+        writes.submit(host.calls(), "the test", List.of(values.next(0, List.of(STREAM))),
+                outcome -> onWritten(outcome, done));
     }
 
     private void appendIfUnchanged(@Nullable String key, Runnable done) {

@@ -51,7 +51,7 @@ public final class DeliveredLog {
 
         /**
          * Takes a value that has streams or headers, or is part of an append. Who does not know those sees a plain
-         * value (rule T12).
+         * value.
          */
         default void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {
             accept(instance, index, session, number, value.value());
