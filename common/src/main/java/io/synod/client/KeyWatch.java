@@ -66,10 +66,7 @@ final class KeyWatch {
 
     /** Takes an answer to which no question is open. */
     void onUnasked(KeyLocated answer) {
-        if (answer.instance() == session.instance()) {
-            // A learner of a version before 0.5.0 takes the request for a question, and will announce nothing.
-            first = answer.number() == last ? Long.MAX_VALUE : first;
-        } else if (answer.number() > lastTurn && early.size() < NUMBERS_AHEAD) {
+        if (answer.number() > lastTurn && early.size() < NUMBERS_AHEAD) {
             early.put(answer.number(), answer);
         }
     }

@@ -109,7 +109,7 @@ final class MemberChecks {
         return holding >= needed ? null
                 : new RefusedException("only learners have the log up to instance " + trimmed + ", and " + holding
                         + " of the learners that stay report that they hold it, but " + needed
-                        + " must hold it: start those learners, upgrade any of an earlier version, or add another"
+                        + " must hold it: start those learners, or add another"
                         + " learner and let it catch up first. A learner also does not count while it lacks snapshots"
                         + " of objects, which its log output names", true);
     }

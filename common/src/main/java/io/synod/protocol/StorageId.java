@@ -19,7 +19,7 @@ public record StorageId(long generation, long random) {
 
     /**
      * A report has no field for the kind of the learner's store. So a learner without a disk counts its generations
-     * from this number, which no store on a disk reaches. Earlier versions take that for an ordinary id.
+     * from this number, which no store on a disk reaches.
      */
     private static final long MEMORY_GENERATION = 1L << 32;
 

@@ -241,15 +241,6 @@ class KeyedValueTests {
     }
 
     @Test
-    void t14ALearnerThatAnswersTheWatchIsAskedAtOnce() {
-        beginWatch();
-        cluster.locate(cluster.watches.getFirst(), KeyLocated.NOWHERE, 0, "");
-
-        assertThat(submitAndDecide("k", "b").locate().number()).isEqualTo(2);
-        assertThat(cluster.outputs).isEmpty();
-    }
-
-    @Test
     void valuesWithKeysShareAMessageButNotItsRefusalAsTooLarge() {
         Bytes value = Bytes.ofUtf8("a");
         var _ = cluster.client.submit(0, ValueKey.of(Bytes.ofUtf8("k"), value), value, cluster.nowNanos());

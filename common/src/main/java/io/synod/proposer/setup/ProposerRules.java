@@ -87,8 +87,8 @@ public class ProposerRules {
     }
 
     /**
-     * Returns whether an erasure may be proposed in an instance of a protocol level. Learners of earlier versions would
-     * not erase, and at their levels the entry is malformed (rule E1).
+     * Returns whether an erasure may be proposed in an instance of a protocol level. At a lower level the entry is
+     * malformed (rule E1).
      */
     public boolean proposesErasuresAt(int level) {
         return level >= Levels.BOUND;
