@@ -46,10 +46,8 @@ class MockLog:
         self.id = FIRST_LOG
         self.first = 1
         self.read_refusals: list[Json] = []
-        self.knows_losses = True
-        """A host up to 0.4.0 does not say what a single stream has lost."""
-        self.knows_marks = True
-        """A host up to 0.6.0 has no erasure mark, and names only the last erasure of the whole log."""
+        self.offers_mark = True
+        """A log with very many consumers has no room for an erasure mark."""
         self.mark = 0
         self.last = 1
         self.last_erasure = 0
@@ -119,8 +117,8 @@ class MockLog:
 
     def write(self, append: Json, key: str) -> Json:
         with self.changed:
-            if "erasureMark" in append and not (self.knows_marks and append.get("if") and "moves" not in append):
-                return {"problem": "bad-request", "detail": "there is no member 'erasureMark'"}
+            if "erasureMark" in append and (not append.get("if") or "moves" in append):
+                return {"problem": "bad-request", "detail": "erasureMark needs conditions, and no moves"}
             if sum(len(value["value"]) for value in append["values"]) > self.value_chars_max:
                 return {"problem": "too-large", "detail": "more than paxos.limits.value-bytes-max"}
             if any(self._is_other(append["log"], _place(one["unchangedSince"])) for one in append.get("if", [])):
@@ -142,8 +140,6 @@ class MockLog:
             self.entries += [{**one, **stamp, "index": i} for i, one in enumerate(append["values"])]
             for move in append.get("moves", []):
                 self.consumers[move["consumer"]] = move["to"]
-                if move["to"] is None:
-                    del self.consumers[move["consumer"]]
             self.changed.notify_all()
             return {"instance": self.last, "index": 0}
 
@@ -192,14 +188,14 @@ class MockLog:
             after = (values[3]["instance"], values[3]["index"]) if len(values) > 3 else max(start, (last + 1, 0))
             ends = {"next": f"{after[0]}:{after[1]}", "firstInstance": self.first, "lastInstance": last}
             page = {"logId": self.id, "values": values[:3], "complete": is_complete, **ends}
-            if self.knows_losses and "stream" in query:
+            if "stream" in query:
                 selected = self._select(query["stream"], (0, 0))
                 page["complete"] = is_complete or all(entry["instance"] >= self.first for entry in selected)
                 page["lastErasure"] = self.last_erasure
                 page["erased"] = any("erased" in entry for entry in self._select(query["stream"], start))
-                if self.knows_marks:
+                page["lastStreamErasure"] = max(self._stream_erasures.get(name, 0) for name in query["stream"])
+                if self.offers_mark:
                     page["erasureMark"] = self.mark
-                    page["lastStreamErasure"] = max(self._stream_erasures.get(name, 0) for name in query["stream"])
             return page
 
     def _page_before(self, end: Place, query: dict[str, list[str]], last: int) -> Json:
@@ -241,8 +237,6 @@ class MockHost(ThreadingHTTPServer):
         self.on_written: Callable[[], None] | None = None
         self.faults: list[Fault] = []
         """What happens to the next appends."""
-        self.is_outdated = False
-        """A host of a version before 0.4.0 does not name the log in an outcome."""
         self.frame_bytes_max = 4 << 20
         self.frames = 0
         self.erasure_refusal: Json | None = None
@@ -314,8 +308,7 @@ class MockHost(ThreadingHTTPServer):
         outcome = self.log.write(append, key)
         if on_written := self.on_written:
             on_written()
-        if not self.is_outdated:
-            outcome["logId"] = self.log.id
+        outcome["logId"] = self.log.id
         if fault == "lose-outcome":
             raise ConnectionResetError
         return {"problem": fault} if fault == "unknown" else outcome | ({"index": None} if fault == "no-index" else {})
@@ -360,8 +353,6 @@ class _Handler(BaseHTTPRequestHandler):
             self._answer({"problem": "unknown"})
         elif url.path == "/api/erasures":
             self._answer(host.erasure_refusal or log.erase(json.loads(body)))
-        elif url.path == "/api/erasures/latest":
-            self._answer(log.erasure(log.last if any("erased" in entry for entry in log.entries) else 0))
         elif url.path.startswith("/api/erasures/"):
             self._answer(log.erasure(int(url.path.rpartition("/")[2])))
         elif url.path.startswith("/api/consumers/") and host.serves_reads:
@@ -370,9 +361,6 @@ class _Handler(BaseHTTPRequestHandler):
             with log.changed:
                 answer = log.owners.answer(url.path.rpartition("/")[2], call, log.last)
             self._answer({"logId": log.id} | answer)
-        elif url.path == "/api/consumers" and host.serves_reads:
-            consumers = [{"name": name, "position": place} for name, place in log.consumers.items()]
-            self._answer({"logId": log.id, "consumers": consumers})
         else:
             self._answer({"problem": "not-found"})
 

@@ -5,9 +5,6 @@ from dataclasses import asdict, dataclass
 from time import monotonic
 from typing import Any
 
-CLUSTERS = {"level 5": None, "level 4": "not-upgraded", "0.4.0": "not-found", "0.4.0 with tokens": "role-too-small"}
-"""How each kind of cluster refuses a claim."""
-
 
 @dataclass
 class Ownership:
@@ -23,7 +20,6 @@ class Ownership:
 
 class MockOwners:
     def __init__(self, positions: dict[str, str]) -> None:
-        self.cluster = "level 5"
         self.of: dict[str, Ownership] = defaultdict(Ownership)
         self.calls: list[str] = []
         self.problems: dict[str, str] = {}
@@ -38,10 +34,8 @@ class MockOwners:
 
     def answer(self, verb: str, call: dict[str, Any], last: int = 0) -> dict[str, Any]:
         self.calls.append(verb)
-        problem = CLUSTERS[self.cluster] or self.problems.get(verb)
-        if verb == "state":
-            problem = "not-found" if self.cluster.startswith("0.4.0") else None
-        elif problem in (None, "unknown"):
+        problem = self.problems.get(verb)
+        if verb != "state" and problem in (None, "unknown"):
             problem = self._apply(verb, call, last) or problem
         name = call["name"]
         return {"problem": problem} if problem else asdict(self.of[name]) | {"position": self._positions.get(name)}

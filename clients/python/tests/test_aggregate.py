@@ -67,12 +67,9 @@ def test_t18_a_refusal_counts_only_on_a_confirmed_state(lists: Lists, stored: Mo
         lists.decide("s", lambda state: (state[2], None))
 
 
-@pytest.mark.parametrize("knows_losses", [True, False])
 @pytest.mark.parametrize("reads_first", [True, False])
-def test_t18_an_older_host_gives_no_command_what_was_erased(
-    lists: Lists, stored: MockLog, knows_losses: bool, reads_first: bool
-) -> None:
-    stored.knows_losses, stored.knows_marks = knows_losses, False
+def test_t18_without_a_mark_no_command_gets_what_was_erased(lists: Lists, stored: MockLog, reads_first: bool) -> None:
+    stored.offers_mark = False
     if reads_first:
         lists.read("s")
     seen: list[Any] = []
@@ -82,8 +79,8 @@ def test_t18_an_older_host_gives_no_command_what_was_erased(
     assert seen == [["erased"], ["erased"]]
 
 
-def test_t18_waiting_commands_share_a_read_at_an_older_host(url: str, hosts: list[MockHost], stored: MockLog) -> None:
-    stored.knows_marks = False
+def test_t18_waiting_commands_share_a_read_without_a_mark(url: str, hosts: list[MockHost], stored: MockLog) -> None:
+    stored.offers_mark = False
     together(url, *[count] * 5)
     assert hosts[0].reads[1:] == ["values 2:1 linearizable"]
 

@@ -85,22 +85,6 @@ def test_a_position_names_the_log_of_its_outcome_however_quick_a_restore_is(
 
 
 @with_and_without_key
-def test_a_host_of_an_earlier_version_is_passed_and_the_version_is_named_if_all_are(
-    log: synod.Log[int], hosts: list[MockHost], stored: MockLog, key: str | None
-) -> None:
-    hosts[0].is_outdated = True
-    assert str(log.append(1, key=key)) == f"{stored.id}/2:0"
-    assert stored.values() == [1]
-    hosts[1].is_outdated = True
-    began = monotonic()
-    with pytest.raises(synod.UnknownOutcomeError, match=r"0\.4\.0"):
-        log.append(1, key=key)
-    assert monotonic() - began < 5
-    hosts[0].is_outdated = False
-    log.append(1, key=key)
-
-
-@with_and_without_key
 @pytest.mark.parametrize(
     ("first", "error"), [("overloaded", synod.NotSubmittedError), ("unknown", synod.UnknownOutcomeError)]
 )

@@ -104,20 +104,6 @@ def test_process_calls_the_step_again_when_its_condition_fails(log: synod.Log[in
     assert log.stream("out").read().values == [0, 1]
 
 
-def test_a_consumer_without_an_owner_fails_if_another_has_moved_it(log: synod.Log[int], stored: MockLog) -> None:
-    stored.owners.cluster = "0.4.0"
-    log.append(1)
-
-    def step(_: synod.Entry[int]) -> synod.Append[int]:
-        stored.consumers["c"] = "2:1"
-        return synod.Append(2)
-
-    with pytest.raises(synod.ConflictError) as raised:
-        log.consumer("c").process(step)
-    assert [(conflict.kind, conflict.name) for conflict in raised.value.conflicts] == [("consumer", "c")]
-    assert stored.values() == [1]
-
-
 def test_a_consumer_does_not_pass_an_undecodable_value(log: synod.Log[int], stored: MockLog) -> None:
     stored.write({"values": [{"value": "1"}, {"value": "{", "streams": ["in"]}]}, "k")
     consumer = log.consumer("c")

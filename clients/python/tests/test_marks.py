@@ -110,8 +110,8 @@ def test_asyncio_takes_the_same_requests(url: str, hosts: list[MockHost], stored
     asyncio.run(run())
 
 
-def test_an_older_host_is_read_first(log: Log[Any], hosts: list[MockHost], stored: MockLog, form: str) -> None:
-    stored.knows_marks = False
+def test_without_a_mark_a_call_reads_first(log: Log[Any], hosts: list[MockHost], stored: MockLog, form: str) -> None:
+    stored.offers_mark = False
     caller = Caller(log, hosts[0], form)
     for key in (None, None, "a"):
         assert caller.requests(key=key) == ["linearizable", "append"]
@@ -122,7 +122,7 @@ def test_an_older_host_is_read_first(log: Log[Any], hosts: list[MockHost], store
 
 @pytest.mark.parametrize("mark", ["absent", "zero"])
 def test_a_page_that_has_lost_its_mark_is_not_decided_on(caller: Caller, stored: MockLog, mark: str) -> None:
-    stored.knows_marks, stored.mark = mark != "absent", 0
+    stored.offers_mark, stored.mark = mark != "absent", 0
     assert caller.requests(name="new") == ["page", "linearizable", "append" if mark == "absent" else "append 0"]
 
 

@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 from hosts import MockHost, MockLog, eventually
-from owners import CLUSTERS
 
 import synod
 from synod import aio
@@ -179,17 +178,9 @@ def test_wrong_arguments_are_refused(log: synod.Log[int], wrong: Any) -> None:
         log.consumer("c").reset(wrong)
 
 
-@pytest.mark.parametrize("cluster", CLUSTERS)
-def test_a_consumer_is_run_set_and_deleted(
-    log: synod.Log[int], stored: MockLog, caplog: pytest.LogCaptureFixture, cluster: str
-) -> None:
-    stored.owners.cluster = cluster
+def test_a_consumer_is_set_and_deleted(log: synod.Log[int], stored: MockLog) -> None:
     first = log.append(0, streams="in")
-    instance = Instance(log)
-    eventually(lambda: instance.seen)
-    instance.stop()
-    assert (*instance.seen, caplog.text.count("has no owner")) == (("0@1", 0) if cluster == "level 5" else ("0@0", 1))
-    consumer = instance.consumer
+    consumer = log.consumer("c")
     targets: dict[Any, str] = {"latest": f"{stored.last + 1}:0", "earliest": "1:0", first: "2:0"}
     for to, place in targets.items():
         consumer.reset(to)
@@ -199,16 +190,21 @@ def test_a_consumer_is_run_set_and_deleted(
     assert consumer.position() is None
 
 
-def test_a_run_without_an_epoch_claims_once_its_move_is_fenced(log: synod.Log[int], stored: MockLog) -> None:
-    def step(_: object) -> synod.Append[int]:
-        stored.owners.cluster = "level 5"
-        stored.owners.answer("claim", {"name": "c", "owner": "other", "leaseMillis": 0})
-        if consumer.epoch:
-            consumer.close()
-        return synod.Append(consumer.epoch)
-
-    stored.owners.cluster = "level 4"
-    log.append(0)
-    consumer = log.consumer("c")
-    consumer.process(step)
-    assert stored.values() == [0, 2]
+def test_a_claim_waits_while_the_log_is_raised_and_fails_if_it_needs_an_upgrade(
+    log: synod.Log[int], stored: MockLog
+) -> None:
+    log.append(0, streams="in")
+    stored.owners.problems = {"claim": "not-upgraded", "reset": "not-upgraded"}
+    refused = Instance(log)
+    with pytest.raises(synod.InvalidRequestError, match="not-upgraded"):
+        refused.run.result(5)
+    with pytest.raises(synod.InvalidRequestError, match="not-upgraded"):
+        refused.consumer.reset("latest")
+    stored.owners.problems = {"claim": "unavailable"}
+    instance = Instance(log)
+    eventually(lambda: stored.owners.calls.count("claim") > 2)
+    stored.owners.problems = {}
+    eventually(lambda: instance.seen)
+    instance.stop()
+    assert refused.seen == []
+    assert instance.consumer.epoch > 0

@@ -43,13 +43,9 @@ def test_a_413_is_final(log: synod.Log[int], hosts: list[MockHost]) -> None:
         log.append(1, key="k")
 
 
-def test_a_balancer_may_pass_a_call_about_a_consumer_to_an_older_host(hosts: list[MockHost], stored: MockLog) -> None:
-    absent = 404, b'{"type":"urn:synod:problem:not-found"}'
-    with synod.connect(f"synod://{hosts[0].name}") as log:
-        log.append(1)
-        consumer = log.consumer("c")
-        hosts[0].proxy_answers = [absent]
-        consumer.for_each(lambda _: consumer.close())
-        stored.owners.problems["delete"] = "not-found"
+def test_a_deletion_that_reaches_no_learner_is_not_taken_for_done(log: synod.Log[int], stored: MockLog) -> None:
+    consumer = log.consumer("c")
+    consumer.reset("earliest")
+    stored.owners.problems["delete"] = "not-found"
+    with pytest.raises(synod.UnknownOutcomeError):
         consumer.delete()
-    assert (consumer.epoch, stored.consumers) == (1, {})

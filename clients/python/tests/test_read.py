@@ -84,8 +84,6 @@ def test_a_read_says_what_its_own_streams_have_lost(log: synod.Log[int], stored:
     assert log.stream("new").update(lambda _: synod.Append(4))
     with pytest.raises(synod.LogGoneError):
         log.stream("old").update(lambda _: synod.Append(4))
-    stored.knows_losses = False
-    assert losses("new") == (False, True)
 
 
 def test_a_position_outlives_a_restore_only_if_it_was_kept(log: synod.Log[int], stored: MockLog) -> None:

@@ -41,7 +41,7 @@ def seen_by(log: Log[Any], *decisions: Decide, start: Any = None) -> list[Any]:
 
 
 def test_an_update_reads_once_and_decides_once(log: Log[Any], hosts: list[MockHost], stored: MockLog) -> None:
-    stored.knows_marks = False
+    stored.offers_mark = False
     log.append(0, streams="s")
     assert seen_by(log, count) == [[0]]
     assert seen_by(log, lambda _: None) == [[0, 1]]
@@ -109,14 +109,12 @@ def test_a_retry_fetches_only_what_is_new_and_decodes_anew(
     assert hosts[0].reads == ["values earliest linearizable", "values 4:0 linearizable"]
 
 
-@pytest.mark.parametrize("knows_losses", [True, False])
-def test_a_retry_lacks_what_was_erased_meanwhile(log: Log[Any], stored: MockLog, knows_losses: bool) -> None:
+def test_a_retry_lacks_what_was_erased_meanwhile(log: Log[Any], stored: MockLog) -> None:
     def disturb(_: History[Any]) -> Append[Any]:
         stored.erase({"stream": "s"})
         add(stored, "new")
         return Append(0)
 
-    stored.knows_losses = knows_losses
     log.append("secret", streams="s")
     assert seen_by(log, disturb, lambda history: Append(history.has_erased)) == [["secret"], ["new"]]
     assert stored.entries[-1]["value"] == "true"

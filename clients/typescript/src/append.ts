@@ -50,12 +50,12 @@ export interface AppendOptions extends Labels, Conditions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** A change of a consumer's position; `from` is undefined for a new consumer, and `to` for a deletion. */
+/** A change of a consumer's position; `from` is undefined for a new consumer. */
 export interface Move {
   readonly consumer: string;
   readonly from: Position | undefined;
-  readonly to: Position | undefined;
-  readonly epoch?: number | undefined;
+  readonly to: Position;
+  readonly epoch: number;
 }
 
 /** An append in the JSON of the HTTP API, in parts, so that the values of several appends can be joined. */
@@ -141,13 +141,13 @@ export function encodeConditions({ ifUnchanged }: Conditions, move: Move | undef
     if (!(next instanceof Position)) throw new InvalidRequestError('a condition needs a Position as its next');
     return requireWholeNames(names).map((stream) => ({ stream, unchangedSince: next.place }));
   });
-  const moved = move?.to ?? move?.from;
+  const moved = move?.to;
   const [log, other] = new Set([...conditions.map(({ next }) => next.log), ...moved ? [moved.log] : []]);
   if (log === undefined) return '';
   if (other !== undefined) {
     throw new OtherLogError(`the append has positions of two logs, ${log} and ${other}; read again`);
   }
-  const moves = move ? [{ ...move, from: move.from?.place ?? null, to: move.to?.place ?? null }] : [];
+  const moves = move ? [{ ...move, from: move.from?.place ?? null, to: move.to.place }] : [];
   return `,"if":${JSON.stringify(streams)},"moves":${JSON.stringify(moves)},"log":"${log}"`;
 }
 

@@ -37,7 +37,7 @@ function placeOf({ instance, index, streams }: RawEntry): object {
 
 /** One ownership of a consumer, from standing by to the release. docs/protocol/consumers.md has the steps. */
 export class Claim {
-  /** 0 if the cluster has no owners. */
+  /** 0 until the consumer is granted. */
   epoch = 0;
   isLost = false;
   /** What has ended the renewals, other than the end of the epoch. */
@@ -97,7 +97,7 @@ export class Claim {
     for (let isStandby = false; !this.interrupted.aborted;) {
       try {
         const state = await unlessAborted([this.interrupted], () => this.#claim());
-        if (this.epoch !== 0) void this.#keepRenewing();
+        void this.#keepRenewing();
         return state;
       } catch (error) {
         if (error === this.interrupted.reason) break;
@@ -118,8 +118,7 @@ export class Claim {
       const { owner, lease } = this.terms;
       const limits = { deadline: this.calls.cluster.deadline(), signal: this.#over.signal };
       const state = await this.calls.asOwner('claim', { owner, leaseMillis: lease }, limits);
-      this.epoch = state.epoch ?? 0;
-      this.#mayOwn = this.epoch !== 0;
+      this.epoch = state.epoch;
       this.#hasEarlierFailure = state.failure !== undefined;
       return state;
     } catch (error) {
@@ -136,7 +135,7 @@ export class Claim {
    */
   async begin(value: RawEntry): Promise<boolean> {
     const { lease, onUnavailable } = this.terms;
-    for (let age = lease / 3; this.epoch !== 0 && performance.now() - this.#renewedAt >= age; age = lease) {
+    for (let age = lease / 3; performance.now() - this.#renewedAt >= age; age = lease) {
       const outage = await unlessAborted([this.interrupted], () => this.#renew()).catch(() => undefined);
       if (this.interrupted.aborted) break;
       if (outage !== undefined) onUnavailable?.(outage);

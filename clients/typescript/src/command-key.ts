@@ -70,9 +70,9 @@ export class CommandKey {
   async isTaken(cluster: Cluster, appender: Appender): Promise<boolean> {
     const { log, values } = await readLast(cluster, this.streams, 1, this.signal);
     if (values.length === 0) {
-      // The condition would hold for streams that never had a value. A host of 0.4.0 calls even those erased.
+      // The condition would hold for streams that never had a value.
       const all = await new HistoryReader(cluster, this.streams, 'earliest', this.signal).read();
-      if (all.isComplete && !(all.hasErased && all.lastErasure !== undefined)) return false;
+      if (all.isComplete && !all.hasErased) return false;
     }
     const ifUnchanged = { streams: this.streams, next: Position.of(log, 1, 0) };
     const probe = { values: '', count: 0, conditions: encodeConditions({ ifUnchanged }, undefined) };

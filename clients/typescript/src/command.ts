@@ -96,7 +96,7 @@ export class CommandCall<S, T> {
     if (kept === undefined) {
       if (stream.isStale && stream.conflicts > 1) await pause(conflictPauseMillis(stream.conflicts - 1), signal);
       const known = stream.kept;
-      kept = await this.#read(known?.lastErasure === undefined ? undefined : known);
+      kept = await this.#read(known);
       if (kept === undefined) return 'again';
       if (known) cache.onRead(kept.changedAt !== known.changedAt);
       stream.replace(kept);

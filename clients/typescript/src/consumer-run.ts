@@ -61,7 +61,7 @@ export class Run<T> {
     await this.#storeHandled(this.claim.error !== undefined);
     if (this.claim.error) throw this.claim.error;
     if (!this.claim.isLost) return;
-    if (this.claim.epoch !== 0) this.#requireNoReset(granted, await this.claim.surrender());
+    this.#requireNoReset(granted, await this.claim.surrender());
     this.claim.warnOfLoss();
   }
 
@@ -82,7 +82,7 @@ export class Run<T> {
   async #consume(): Promise<void> {
     const { calls, claim } = this;
     const cursor = new Cursor(calls.cluster, calls.streams, this.#stored ?? 'earliest');
-    if (claim.epoch !== 0) cursor.fenceBy(calls.name, claim.epoch);
+    cursor.fenceBy(calls.name, claim.epoch);
     const next = () => cursor.pageUntilStopped(claim.interrupted, this.terms.onUnavailable).catch((error: unknown) => {
       if (!(error instanceof FencedError)) throw error;
       claim.lose();
@@ -150,7 +150,7 @@ export class Run<T> {
   async #sendMove(to: Position, result?: Result<T>, isEnding = false, signal?: AbortSignal): Promise<boolean> {
     const handled = this.#handled;
     const { calls: { appender, name }, claim, codec } = this;
-    const move = { consumer: name, from: this.#stored, to, epoch: claim.epoch === 0 ? undefined : claim.epoch };
+    const move = { consumer: name, from: this.#stored, to, epoch: claim.epoch };
     const append = encodeAppend(codec, result === undefined ? [] : result.values, result ?? {}, move);
     // A move succeeds only once, so it is safe to repeat even after an unknown outcome.
     for (let mayBeDone = false; ;) {
@@ -162,10 +162,7 @@ export class Run<T> {
         if (error instanceof ConflictError) {
           const own = error.conflicts.find(({ kind }) => kind === 'consumer');
           if (own === undefined) return false;
-          if (!(error instanceof FencedError)) {
-            if (mayBeDone && own.actual?.place === to.place) break;
-            if (claim.epoch === 0) throw error;
-          }
+          if (!(error instanceof FencedError) && mayBeDone && own.actual?.place === to.place) break;
           claim.lose();
           return false;
         }

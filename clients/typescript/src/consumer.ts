@@ -35,7 +35,6 @@ export class Consumer<T> {
   readonly streams: readonly string[];
   readonly #times: { lease: number; hungAfter: number };
   #epoch = 0;
-  #hasWarned = false;
 
   /** @internal */
   constructor(
@@ -57,7 +56,7 @@ export class Consumer<T> {
 
   /**
    * The epoch under which this object last called a handler. Every later owner has a higher one, so a database can use
-   * it as a fencing number. It is 0 before the first entry, and in a cluster below protocol level 5.
+   * it as a fencing number. It is 0 before the first entry.
    */
   get epoch(): number {
     return this.#epoch;
@@ -119,19 +118,11 @@ export class Consumer<T> {
       await this.work.holding(claim, async () => {
         const granted = await claim.acquire();
         if (granted === undefined) return;
-        if (claim.epoch === 0) this.#warnOnce();
         await new Run(this.calls, this.codec, claim, (entry) => {
           this.#epoch = claim.epoch;
           return step(entry);
         }, terms).toTheEnd(granted);
       });
     }
-  }
-
-  #warnOnce(): void {
-    if (this.#hasWarned) return;
-    this.#hasWarned = true;
-    console.warn('%s', `The consumer ${JSON.stringify(this.name)} has no owner, because the cluster is below protocol`
-      + ' level 5. Run only one instance of it.');
   }
 }

@@ -16,8 +16,8 @@ export interface Marked {
   readonly next: Position;
   /** Whether a value of the streams may be erased in this part of the log. */
   readonly hasErased: boolean;
-  /** The values reflect the erasures up to this instance, and the host had no later one; undefined if not known. */
-  readonly lastErasure: number | undefined;
+  /** The values reflect the erasures up to this instance, and the host had no later one. */
+  readonly lastErasure: number;
   /** If it is above 0, it moves before any erasure is acknowledged that the values do not reflect. */
   readonly erasureMark?: number | undefined;
 }
@@ -39,9 +39,8 @@ export interface RawPage extends Pick<Page, 'lastStreamErasure' | 'erasureMark'>
   readonly firstInstance: number;
   readonly lastInstance: number;
   readonly complete: boolean;
-  /** Hosts up to 0.4.0 leave out these three. */
-  readonly erased?: boolean;
-  readonly lastErasure?: number;
+  readonly erased: boolean;
+  readonly lastErasure: number;
   readonly readIndex?: number;
   readonly stopped?: string;
   readonly paused?: string;
@@ -83,7 +82,7 @@ export class Cursor {
   /**
    * @param from undefined for the beginning of the log. Retention must then have dropped no value of the streams
    * @param next where an earlier cursor with the same start has stopped
-   * @param findsErasures whether a page's `hasErased` is needed, which costs a further request at an older host
+   * @param notesMark whether the cluster is to remember the erasure mark of each page
    * @param mayLag whether the first page needs no quorum if it has an erasure mark, which will guard a decision
    */
   constructor(
@@ -91,7 +90,7 @@ export class Cursor {
     private readonly streams: readonly string[],
     private readonly from: Start | undefined,
     next?: Position,
-    private readonly findsErasures = false,
+    private readonly notesMark = false,
     private readonly mayLag = false,
   ) {
     const isValid = isDate(from) ? !Number.isNaN(from.getTime())
@@ -132,7 +131,7 @@ export class Cursor {
     const proof = page.readIndex === undefined ? proven : { origin, log: page.logId, at: now };
     this.#proven = proof && page.values.length === 0 && now - proof.at > PROOF_MILLIS ? undefined : proof;
     this.#end = page.readIndex ?? Math.min(this.#end, page.lastInstance);
-    if (this.findsErasures && this.streams.length > 0) this.cluster.erasureMark = page.erasureMark;
+    if (this.notesMark && this.streams.length > 0) this.cluster.erasureMark = page.erasureMark;
     // A busy log grows while a page is made, so even a fast reader reaches only the end that the page before has seen.
     const recentEnd = now - this.#seen.at < PROOF_MILLIS ? this.#seen.instance : page.lastInstance;
     this.isCurrent = this.hasPassedReadIndex && next.instance > recentEnd;
@@ -146,9 +145,9 @@ export class Cursor {
       values: this.#sinceStart(page.values),
       next,
       isComplete: page.complete,
-      hasErased: page.erased ?? page.values.some(({ erased }) => erased),
+      hasErased: page.erased,
       lastErasure: page.lastErasure,
-      lastStreamErasure: page.lastStreamErasure ?? page.lastErasure,
+      lastStreamErasure: page.lastStreamErasure,
       erasureMark: page.erasureMark,
       isConfirmed: page.readIndex !== undefined,
     };
@@ -182,10 +181,7 @@ export class Cursor {
       throw new Failure('gone', `retention has dropped the log before instance ${page.firstInstance}, so values may be`
         + " missing; { from: 'earliest' } reads what is left");
     }
-    const isSilent = page.erased === undefined && this.findsErasures && this.streams.length > 0;
-    if (!isSilent) return page;
-    const erased = await this.#hasAnyErasure(origin, signal);
-    return erased ? { ...page, erased } : { ...page, erased, lastErasure: 0 };
+    return page;
   }
 
   /** A page without a quorum is of no use if it has no mark, or if its host has not reached the start. */
@@ -201,16 +197,6 @@ export class Cursor {
       if (!(error instanceof OtherLogError)) throw error;
     }
     return this.cluster.getConfirmed(origin, path, signal);
-  }
-
-  /** A host of 0.4.0 knows only whether the log has any erasure, and an older host has none. */
-  async #hasAnyErasure(origin: string, signal: AbortSignal): Promise<boolean> {
-    try {
-      return (await this.cluster.get<{ instance: number }>(origin, '/api/erasures/latest', signal)).instance !== 0;
-    } catch (error) {
-      if (error instanceof Failure && error.kind === 'absent') return false;
-      throw error;
-    }
   }
 
   /**

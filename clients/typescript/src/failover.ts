@@ -142,7 +142,6 @@ export class Failover<R> {
       );
     }
     if (kinds.every((kind) => kind === 'untrusted')) return new AuthError(`no host is trusted: ${this.#report()}`);
-    if (kinds.every((kind) => kind === 'outdated')) return new UnavailableError(this.#report());
     if (kinds.every((kind) => kind === 'no-websocket')) return new NoWebSocketError(this.#report());
     return this.limits.failsFast && !kinds.includes('busy')
       ? new UnavailableError(`no host can be reached: ${this.#report()}`)

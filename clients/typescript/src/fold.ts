@@ -118,7 +118,7 @@ export class Fold<S, T> {
 }
 
 function continues({ next, lastStreamErasure = Infinity }: Page, kept: KeptState<unknown>): boolean {
-  return next.log === kept.next.log && lastStreamErasure <= (kept.lastErasure ?? -1);
+  return next.log === kept.next.log && lastStreamErasure <= kept.lastErasure;
 }
 
 function eventsOf(stream: string, append: EncodedAppend, { instance, index } = { instance: 0, index: 0 }): RawEntry[] {

@@ -13,11 +13,9 @@ import type { HttpAnswer } from './transport.js';
  * - `no-websocket`: a handshake was answered as a plain request.
  * - `busy`: the host answered that it cannot serve the call now.
  * - `gone`: the host has dropped the part of the log that a read needs.
- * - `lost`: the request may have taken effect.
- * - `outdated`: the host has written an append, but is too old to name the log. No other kind has had an effect.
+ * - `lost`: the request may have taken effect. No other kind has had an effect.
  */
-export type FailureKind
-  = 'absent' | 'untrusted' | 'unreachable' | 'no-websocket' | 'busy' | 'gone' | 'lost' | 'outdated';
+export type FailureKind = 'absent' | 'untrusted' | 'unreachable' | 'no-websocket' | 'busy' | 'gone' | 'lost';
 
 export class Failure extends Error {
   constructor(readonly kind: FailureKind, message: string) {
@@ -25,11 +23,8 @@ export class Failure extends Error {
   }
 }
 
-/** An append exceeds a limit that another host, or the same host at another time, may judge differently. */
+/** A call exceeds a limit that another host, or the same host at another time, may judge differently. */
 export class LimitError extends InvalidRequestError {}
-
-/** The log's protocol level is too low for the call. */
-export class NotUpgradedError extends LimitError {}
 
 /** The idempotency key stands for other values, which are in the log or under way. */
 export class KeyReusedError extends InvalidRequestError {}
@@ -80,8 +75,6 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
       return new FencedError(message, []);
     case 'owned':
       return new OwnedError(message);
-    case 'not-upgraded':
-      return new NotUpgradedError(message);
     case 'gone':
       return problem.elsewhere ? new Failure('busy', message) : new LogGoneError(message);
     case 'damaged':
@@ -94,7 +87,7 @@ export function errorOfProblem(type: string, problem: Problem): SynodError | Fai
       return new GrantError(message);
     case 'foreign-origin': case 'foreign-host':
       return new AuthError(message);
-    case 'too-large': case 'too-many-consumers':
+    case 'too-large': case 'too-many-consumers': case 'not-upgraded':
       return new LimitError(message);
     case 'key-of-another-value':
       return new KeyReusedError(message);

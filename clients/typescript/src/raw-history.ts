@@ -31,7 +31,7 @@ export class HistoryReader {
     try {
       let kept = known;
       let more = await this.read(mayLag, known.next);
-      if (oldest !== undefined && (more.lastStreamErasure ?? Infinity) > (known.lastErasure ?? 0)) {
+      if (oldest !== undefined && (more.lastStreamErasure ?? Infinity) > known.lastErasure) {
         kept = { ...known, values: [] };
         more = await this.read(mayLag, Position.of(log, oldest.instance, oldest.index));
       }

@@ -8,7 +8,6 @@ import type { Socket, Transport } from './transport.js';
 export interface Place {
   readonly instance: number;
   readonly index: number | null;
-  /** A service before version 0.4.0 leaves it out. */
   readonly logId?: string | undefined;
 }
 

@@ -40,14 +40,12 @@ export class Submitter {
         const { logId, instance, index } = key === undefined
           ? await this.#socketTo(origin).submit(number, append, signal, onSend)
           : await this.#post(origin, append, key, signal, onSend);
-        if (logId === undefined) {
-          throw new Failure('outdated', 'the append is written, but its position needs a host of Synod 0.4.0 or later');
-        }
+        if (logId === undefined) throw new UnknownOutcomeError('the answer to the append names no log');
         if (typeof index !== 'number') throw new Failure('lost', 'the append is written, but its index is not known');
         return Position.of(logId, instance, index);
       } catch (error) {
-        if (copy.isSent && !(error instanceof Failure && ['lost', 'outdated'].includes(error.kind))) copies--;
-        if (copy.isSent && holdsForAllCopies(error, append)) verdict = error;
+        if (copy.isSent && !(error instanceof Failure && error.kind === 'lost')) copies--;
+        if (copy.isSent && holdsForAllCopies(error)) verdict = error;
         throw error;
       }
     };
@@ -82,10 +80,9 @@ export class Submitter {
 }
 
 /** Returns whether a refusal follows from the append and the log alone, and not from the host that refused. */
-function holdsForAllCopies(error: unknown, append: string): boolean {
+function holdsForAllCopies(error: unknown): boolean {
   if ([ConflictError, OtherLogError, KeyReusedError].some((type) => error instanceof type)) return true;
-  // An older host refuses the erasure mark, although a newer host may have written a copy.
-  return error instanceof InvalidRequestError && !(error instanceof LimitError) && !/"erasureMark":\d+}$/.test(append);
+  return error instanceof InvalidRequestError && !(error instanceof LimitError);
 }
 
 export function unknownOutcome(cause: unknown): UnknownOutcomeError {

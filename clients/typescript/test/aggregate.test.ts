@@ -47,10 +47,10 @@ test('T18: a refusal counts only on a confirmed state', async (t) => {
   await assert.rejects(lists.update('s', () => assert.fail('refused')), /refused/);
 });
 
-for (const knowsLosses of [true, false]) for (const readsFirst of [true, false]) {
-  test(`T18: no result has what was erased, with ${JSON.stringify({ knowsLosses, readsFirst })}`, async (t) => {
+for (const offersMark of [true, false]) for (const readsFirst of [true, false]) {
+  test(`T18: no result has what was erased, with ${JSON.stringify({ offersMark, readsFirst })}`, async (t) => {
     const { mock, a, lists } = await start(t, { ifErased: ['erased'] });
-    a.knowsLosses = knowsLosses;
+    a.offersMark = offersMark;
     if (readsFirst) await lists.read('s');
     for (const event of range(2)) {
       mock.erase({ stream: 's' });

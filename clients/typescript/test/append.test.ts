@@ -55,16 +55,6 @@ for (const key of [undefined, 'own']) {
     assert.equal(String(await log.append('x', { key })), 'bbbbbbbbbbbbbbbb/2:0');
   });
 
-  test(`an append ${door} passes a host of an earlier version, and names the version if all are`, async (t) => {
-    const { mock, a, b, open } = await mockCluster(t);
-    const log = await open({ timeout: 60_000 });
-    a.isOutdated = true;
-    assert.equal(String(await log.append('x', { key })), `${mock.id}/2:0`);
-    assert.deepEqual(mock.values, ['x']);
-    b.isOutdated = true;
-    await assert.rejects(log.append('x', { key }), { name: 'UnknownOutcomeError', message: /0\.4\.0/ });
-  });
-
   test(`an append ${door} is not submitted if no host is up, and unknown if a host may have it`, async (t) => {
     const { a, b, open } = await mockCluster(t);
     const [first, second] = [await open({ timeout: 500 }), await open({ timeout: 500 })];

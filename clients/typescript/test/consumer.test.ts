@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ConflictError } from '../src/node.js';
 import { Pace } from '../src/pace.js';
 import { mockCluster, range, until } from './mock.js';
 
@@ -41,18 +40,6 @@ test('each result is written once, through unknown outcomes and failed condition
   await run;
   assert.deepEqual(steps, [0, 1, 1, 2]);
   assert.deepEqual((await log.stream('out').read()).values, [0, -1, 10, 20]);
-});
-
-test('a consumer without an owner fails if someone else has moved it', async (t) => {
-  const { mock, open } = await mockCluster(t);
-  t.mock.method(console, 'warn', () => undefined);
-  mock.owners.cluster = '0.4.0';
-  mock.add(0);
-  await assert.rejects((await open()).consumer('c').process(() => {
-    mock.consumers.set('c', '2:1');
-    return { values: ['result'] };
-  }), (error) => error instanceof ConflictError && error.conflicts[0]?.kind === 'consumer');
-  assert.deepEqual(mock.values, [0]);
 });
 
 test('consumers on an idle log move once, and do not feed each other', async (t) => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { InvalidRequestError, json, type Log, type Position, UnknownOutcomeError, type Values } from '../src/node.js';
+import { InvalidRequestError, json, type Log, type Position, type Values } from '../src/node.js';
 import { mockCluster, range } from './mock.js';
 
 type Update = (
@@ -28,11 +28,11 @@ const FORMS: Record<string, (log: Log<unknown>) => Update> = {
 };
 
 /** Returns a client that has written `secret` to the stream `s`, and knows the erasure mark 1. */
-async function start(t: TestContext, form: (log: Log<unknown>) => Update, erasureMark = 1, knowsMarks = true) {
+async function start(t: TestContext, form: (log: Log<unknown>) => Update, erasureMark = 1, offersMark = true) {
   const cluster = await mockCluster(t);
   const { mock, a } = cluster;
   mock.erasureMark = erasureMark;
-  a.knowsMarks = knowsMarks;
+  a.offersMark = offersMark;
   const decoded: unknown[] = [];
   const decode = (data: Uint8Array) => {
     const value = json.decode(data);
@@ -103,15 +103,7 @@ for (const [name, form] of Object.entries(FORMS)) {
         [...read, 'quorum', 'append 1', 'append unguarded']);
     });
 
-    test(`${kind}: an older host's refusal of a copy that is written causes no second write`, async (t) => {
-      const { mock, a, b, update } = await start(t, form);
-      b.knowsMarks = false;
-      a.onAppend = (write) => (write(), { problem: 'unknown' });
-      await assert.rejects(update(count, key), UnknownOutcomeError);
-      assert.deepEqual(mock.values, ['secret', 1]);
-    });
-
-    test(`${kind}: at an older host a call reads first`, async (t) => {
+    test(`${kind}: a call reads first in a log that offers no mark`, async (t) => {
       const { mock, update, requests } = await start(t, form, 1, false);
       assert.deepEqual(await requests(() => update(count, key)), ['quorum', 'append unguarded']);
       mock.erase({ stream: 's' });

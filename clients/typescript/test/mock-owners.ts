@@ -20,7 +20,6 @@ interface Ownership {
 
 /** The owners of a mock log's consumers, by the rules of docs/protocol/consumers.md. */
 export class MockOwners {
-  cluster: 'level 5' | 'level 4' | '0.4.0' | '0.4.0 with tokens' = 'level 5';
   /** The calls that have arrived, such as `claim`. */
   readonly calls: string[] = [];
   /** For each call that is to fail, its problem. `unknown` comes after the effect. */
@@ -45,17 +44,9 @@ export class MockOwners {
   answer(verb: string, call: OwnerCall): object {
     this.calls.push(verb);
     const planned = this.problems.get(verb);
-    const problem = this.#unsupported(verb) ?? (planned === 'unknown' ? undefined : planned)
-      ?? this.#apply(verb, call) ?? planned;
+    const problem = (planned === 'unknown' ? undefined : planned) ?? this.#apply(verb, call) ?? planned;
     const position = this.log.consumers.get(call.name);
     return problem ? { problem } : { ...this.of(call.name), logId: this.log.id, position };
-  }
-
-  #unsupported(verb: string): string | undefined {
-    if (verb === 'state') return this.cluster.startsWith('0.4.0') ? 'not-found' : undefined;
-    return {
-      'level 5': undefined, 'level 4': 'not-upgraded', '0.4.0': 'not-found', '0.4.0 with tokens': 'role-too-small',
-    }[this.cluster];
   }
 
   #apply(verb: string, call: OwnerCall): string | undefined {

@@ -133,18 +133,14 @@ export class MockHost {
   ignoresLinearizable = false;
   /** The reads that have arrived, such as `values 3:0 linearizable`. */
   readonly reads: string[] = [];
-  /** A host of a version before 0.4.0 does not name the log in an outcome. */
-  isOutdated = false;
   /** How many handshakes a hung host has left unanswered, and the client has not given up. */
   handshakes = 0;
   /** If present, it takes the erasures that arrive, and they get no answer. */
   heldErasures: Erase[] | undefined;
   /** If present, every erasure is refused with this problem. */
   erasureRefusal: { problem: string; detail: string } | undefined;
-  /** A host up to 0.4.0 does not say what a single stream has lost. */
-  knowsLosses = true;
-  /** A host up to 0.6.0 has no erasure mark, and refuses an append with one. */
-  knowsMarks = true;
+  /** A log with very many consumers has no room for an erasure mark. */
+  offersMark = true;
   /** If present, the pages that are not linearizable come from this log. */
   lagging: MockLog | undefined;
   first = 1;
@@ -204,11 +200,7 @@ export class MockHost {
 
   #append(append: Append, key: string): object | undefined {
     this.appends.push(append);
-    if (!this.knowsMarks && append.erasureMark !== undefined) return { problem: 'bad-request' };
-    const write = () => {
-      const outcome = this.log.append(append, key);
-      return this.isOutdated ? outcome : { logId: this.log.id, ...outcome };
-    };
+    const write = () => ({ logId: this.log.id, ...this.log.append(append, key) });
     return this.hangs ? undefined : this.onAppend(write, append);
   }
 
@@ -227,9 +219,6 @@ export class MockHost {
 
   async #answer(request: http.IncomingMessage): Promise<object | undefined> {
     const { pathname, searchParams } = new URL(request.url ?? '', 'http://localhost');
-    if (pathname === '/api/erasures/latest') {
-      return this.log.erasure(this.log.entries.some(({ erased }) => erased) ? this.log.last : 0);
-    }
     if (pathname.startsWith('/api/erasures/')) return this.log.erasure(Number(pathname.split('/').at(-1)));
     if (pathname.startsWith('/api/consumers/')) {
       const body = Buffer.concat(await request.toArray() as Buffer[]).toString();
@@ -256,10 +245,6 @@ export class MockHost {
       }
       case '/api/position':
         return this.cutOffAt === undefined ? { log: this.log.id, instance: this.log.last } : undefined;
-      case '/api/consumers': {
-        const consumers = [...this.log.consumers].map(([name, position]) => ({ name, position }));
-        return { logId: this.log.id, consumers };
-      }
       case '/api/streams':
         return this.#streams(searchParams);
       case '/api/appends': {
@@ -316,10 +301,10 @@ export class MockHost {
       name.endsWith('*') ? streams.some((each) => each.startsWith(name.slice(0, -1))) : streams.includes(name));
     const found = log.entries.filter((entry) => isAtOrAfter(entry, from) && entry.instance <= last
       && (names.length === 0 || (!entry.erased && isSelected(entry))));
-    const knows = this.knowsLosses;
     const selected = log.entries.filter((entry) => names.length === 0 || isSelected(entry));
-    const marks = knows && this.knowsMarks && names.length > 0 && {
-      erasureMark: log.erasureMark, lastStreamErasure: Math.max(0, ...selected.map(({ erasedAt = 0 }) => erasedAt)),
+    const marks = names.length > 0 && {
+      erasureMark: this.offersMark ? log.erasureMark : undefined,
+      lastStreamErasure: Math.max(0, ...selected.map(({ erasedAt = 0 }) => erasedAt)),
     };
     const more = found[this.pageValues];
     return {
@@ -328,10 +313,10 @@ export class MockHost {
       next: more ? `${more.instance}:${more.index}` : `${last + 1}:0`,
       firstInstance: this.first,
       lastInstance: last,
-      complete: named !== 'earliest' || (knows && names.length > 0
+      complete: named !== 'earliest' || (names.length > 0
         ? !selected.some(({ instance }) => instance < this.first) : this.first === 1),
-      erased: knows ? selected.some((entry) => entry.erased && isAtOrAfter(entry, from)) : undefined,
-      lastErasure: knows ? log.lastErasure : undefined,
+      erased: selected.some((entry) => entry.erased && isAtOrAfter(entry, from)),
+      lastErasure: log.lastErasure,
       ...marks,
       paused: this.paused,
     };

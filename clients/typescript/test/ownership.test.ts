@@ -143,36 +143,40 @@ test('a forbidden claim or renewal ends the run, and wrong arguments are refused
   await assert.rejects(log.consumer('c').reset(undefined as never), InvalidRequestError);
 });
 
-for (const cluster of ['level 5', 'level 4', '0.4.0', '0.4.0 with tokens'] as const) {
-  test(`a consumer is run, set and deleted at ${cluster}`, async (t) => {
-    const warn = t.mock.method(console, 'warn', () => undefined);
-    const { mock, owners, start } = await withValues(t, 1);
-    owners.cluster = cluster;
-    const { log, consumer, seen, stop } = await start();
-    await until(() => seen.length === 1);
-    await stop();
-    assert.deepEqual([seen, warn.mock.callCount()], cluster === 'level 5' ? [['0@1'], 0] : [['0@0'], 1]);
-    const at = await log.append(1);
-    for (const [to, place] of [['latest', `${mock.last + 1}:0`], ['earliest', '1:0'], [at, at.place]] as const) {
-      await consumer.reset(to);
-      assert.equal((await consumer.position())?.place, place);
-    }
-    await consumer.delete();
-    await consumer.delete();
-    assert.equal(await consumer.position(), undefined);
-  });
-}
+test('a consumer is set and deleted', async (t) => {
+  const { mock, open } = await withValues(t, 1);
+  const log = await open();
+  const consumer = log.consumer('c', ['in']);
+  const at = await log.append(1);
+  for (const [to, place] of [['latest', `${mock.last + 1}:0`], ['earliest', '1:0'], [at, at.place]] as const) {
+    await consumer.reset(to);
+    assert.equal((await consumer.position())?.place, place);
+  }
+  await consumer.delete();
+  await consumer.delete();
+  assert.equal(await consumer.position(), undefined);
+});
 
-test('a run without an epoch claims once its move is fenced', async (t) => {
-  t.mock.method(console, 'warn', () => undefined);
-  const { mock, owners, open } = await withValues(t, 1);
-  owners.cluster = 'level 4';
-  const consumer = (await open()).consumer('c', ['in']);
-  void consumer.process(() => {
-    owners.cluster = 'level 5';
-    owners.answer('claim', { name: 'c', owner: 'other' });
-    return { values: [consumer.epoch] };
-  });
-  await until(() => mock.values.length === 2);
-  assert.deepEqual(mock.values, [0, 2]);
+test('a deletion that reaches no learner is not taken for done', async (t) => {
+  const { owners, open } = await withValues(t, 0);
+  const consumer = (await open()).consumer('c');
+  await consumer.reset('earliest');
+  owners.problems.set('delete', 'not-found');
+  await assert.rejects(consumer.delete(), UnknownOutcomeError);
+});
+
+test('a claim waits while the log is being raised, and fails if the log needs an upgrade', async (t) => {
+  const { owners, start, calls } = await withValues(t, 1);
+  owners.problems.set('claim', 'not-upgraded').set('reset', 'not-upgraded');
+  const refused = await start();
+  const error = { name: 'InvalidRequestError', message: /not-upgraded/ };
+  await assert.rejects(refused.run, error);
+  await assert.rejects(refused.consumer.reset('latest'), error);
+  owners.problems.set('claim', 'unavailable');
+  const { consumer, seen, stop } = await start();
+  await until(() => calls('claim') > 2);
+  owners.problems.clear();
+  await until(() => seen.length === 1);
+  await stop();
+  assert.deepEqual([refused.seen, consumer.epoch > 0], [[], true]);
 });

@@ -67,7 +67,7 @@ test('a read outlasts learners that lack a part of the log, and names a part tha
   await assert.rejects(collect(stream.follow(), []), { name: 'LogGoneError', message: '4 to 6' });
 });
 
-test('a read says what its own streams have lost, and an older host what the log has lost', async (t) => {
+test('a read says what its own streams have lost', async (t) => {
   const { mock, a, b, open } = await mockCluster(t);
   const log = await open();
   mock.add('dropped', 'old');
@@ -83,8 +83,6 @@ test('a read says what its own streams have lost, and an older host what the log
     [[false, false], [true, true], [true, false]]);
   assert.ok(await log.stream('new').update(() => ['changed']));
   await assert.rejects(log.stream('old').update(() => ['changed']), LogGoneError);
-  a.knowsLosses = b.knowsLosses = false;
-  assert.deepEqual(await losses('new'), [false, true]);
 });
 
 test('a name is never a prefix', async (t) => {

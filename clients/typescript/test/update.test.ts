@@ -85,21 +85,18 @@ test('a retry fetches only what is new, and sees nothing that the first attempt 
   assert.deepEqual(a.reads, ['position', 'values earliest linearizable', 'values 4:0 linearizable']);
 });
 
-for (const knowsLosses of [true, false]) {
-  test(`a retry lacks what was erased meanwhile, at ${knowsLosses ? 'a new' : 'an old'} host`, async (t) => {
-    const { mock, a, open } = await mockCluster(t);
-    a.knowsLosses = knowsLosses;
-    mock.add('secret', 's');
-    const seen = await seenBy(await open(), ({ hasErased }, call) => {
-      if (call === 1) {
-        mock.erase({ stream: 's' });
-        mock.add('new', 's');
-      }
-      return [hasErased];
-    });
-    assert.deepEqual([seen, mock.entries.at(-1)?.value], [[['secret'], ['new']], 'true']);
+test('a retry lacks what was erased meanwhile', async (t) => {
+  const { mock, open } = await mockCluster(t);
+  mock.add('secret', 's');
+  const seen = await seenBy(await open(), ({ hasErased }, call) => {
+    if (call === 1) {
+      mock.erase({ stream: 's' });
+      mock.add('new', 's');
+    }
+    return [hasErased];
   });
-}
+  assert.deepEqual([seen, mock.entries.at(-1)?.value], [[['secret'], ['new']], 'true']);
+});
 
 test('updates that share a stream take turns, in whichever order they name their streams', async (t) => {
   const { mock, a, open } = await mockCluster(t);

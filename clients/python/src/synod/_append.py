@@ -72,9 +72,8 @@ class Move:
 
     consumer: str
     start: Position | None
-    to: Position | None
-    """`None` deletes the consumer."""
-    epoch: int = 0
+    to: Position
+    epoch: int
 
 
 @dataclass(slots=True)
@@ -224,6 +223,5 @@ def conditions_json(conditions: tuple[tuple[str, Position], ...], move: Move | N
         members["if"] = [{"stream": stream, "unchangedSince": place_of(since)} for stream, since in conditions]
     if move:
         start = move.start and place_of(move.start)
-        epoch = {"epoch": move.epoch} if move.epoch else {}
-        members["moves"] = [{"consumer": move.consumer, "from": start, "to": move.to and place_of(move.to), **epoch}]
+        members["moves"] = [{"consumer": move.consumer, "from": start, "to": place_of(move.to), "epoch": move.epoch}]
     return "," + _to_json(members)[1:-1]

@@ -49,7 +49,7 @@ class Claim:
 
     def __init__(self, calls: ConsumerCalls, terms: Terms, claims: set["Claim"]) -> None:
         self.epoch = 0
-        """0 if the cluster has no owners."""
+        """0 until the consumer is granted."""
         self.is_lost = False
         self.error: Exception | None = None
         """What has ended the renewals, other than the end of the epoch."""
@@ -95,8 +95,7 @@ class Claim:
                     logger.info("This run of the consumer %r stands by: %r", self._calls.name, str(error))
                 await asyncio.sleep(_POLL_SECONDS)
             else:
-                if self.epoch:
-                    self._renewing = asyncio.create_task(self._keep_renewing(state.has_failure))
+                self._renewing = asyncio.create_task(self._keep_renewing(state.has_failure))
                 return state
         return None
 
@@ -108,8 +107,7 @@ class Claim:
         except SynodError as error:
             self._may_own = isinstance(error, UnavailableError) and not error.is_lasting
             raise
-        self.epoch = state.epoch or 0
-        self._may_own = self.epoch != 0
+        self.epoch = state.epoch
         return state
 
     def _outlast(self, error: SynodError, doing: str) -> None:
@@ -118,7 +116,7 @@ class Claim:
         logger.warning("The consumer %r cannot %s, and keeps trying: %s", self._calls.name, doing, error)
 
     def is_renewal_due(self) -> bool:
-        return self.epoch != 0 and monotonic() >= self._renewed_at + self._terms.lease / 3
+        return monotonic() >= self._renewed_at + self._terms.lease / 3
 
     async def await_renewal(self) -> None:
         """Waits for a renewal that is due, since handlers that never yield to the event loop would starve it."""
@@ -133,7 +131,7 @@ class Claim:
         now = monotonic()
         # This comes before the check, so that a release in another thread either sees the handler or prevents it.
         self._handling = value, now
-        if self.is_interrupted() or (self.epoch and now >= self._renewed_at + self._terms.lease):
+        if self.is_interrupted() or now >= self._renewed_at + self._terms.lease:
             self._handling = None
         return self._handling is not None
 

@@ -200,7 +200,7 @@ class Command(Generic[S, T]):
             pause = 0.001 * 2 ** min(stream.conflicts - 1, 8) if self._conflict and stream.conflicts > 1 else 0
             await asyncio.sleep(random.uniform(0, min(pause, 0.2)))
         kept, batch = stream.kept, stream.last
-        self._load.progress = kept if kept and (is_usable or kept.freshness.last_erasure is not None) else None
+        self._load.progress = kept
         if self._fold.is_in_place:
             stream.reset(None)
         if not (kept and is_usable):

@@ -83,7 +83,7 @@ class CommandKey:
         if (await reader.read_last(1))[1]:
             return True
         page = await reader.read("earliest")
-        return page.has_known_erasure or not page.is_complete
+        return page.has_erased or not page.is_complete
 
 
 def repeated(key: str, position: Position | None) -> RepeatedCommandError:

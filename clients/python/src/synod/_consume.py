@@ -83,7 +83,6 @@ class Consuming(Generic[T]):
         self._lease = lease
         self._hung_after = hung_after
         self._is_closed = False
-        self._has_warned = False
 
     def close(self) -> None:
         self._is_closed = True
@@ -130,7 +129,6 @@ class Consuming(Generic[T]):
             try:
                 if granted := await session.bridge.run(claim.acquire()):
                     self.epoch = claim.epoch
-                    self._warn_if_unowned()
                     await _Run(self._sessions, calls, claim, granted, step).to_the_end()
                     if claim.is_lost and not session.is_ending:
                         self._warn_of_loss(claim)
@@ -161,15 +159,6 @@ class Consuming(Generic[T]):
             # A handler may begin when a third of the lease has passed.
             advice if seconds >= self._lease * 2 / 3 else "",
         )
-
-    def _warn_if_unowned(self) -> None:
-        if not self.epoch and not self._has_warned:
-            self._has_warned = True
-            logger.warning(
-                "The consumer %r has no owner, because the cluster is below protocol level 5."
-                " Run only one instance of it.",
-                self._name,
-            )
 
 
 class _Run(Generic[T]):
@@ -221,7 +210,7 @@ class _Run(Generic[T]):
                 await bridge.run(claim.release(fault_of(error, self._present)))
             raise
         await self._store_handled()
-        if claim.is_lost and claim.epoch and (now := await bridge.run(claim.surrender())):
+        if claim.is_lost and (now := await bridge.run(claim.surrender())):
             self._require_no_reset(now)
 
     def _require_no_reset(self, now: State) -> None:
@@ -239,7 +228,7 @@ class _Run(Generic[T]):
 
     async def _consume(self) -> None:
         claim = self._claim
-        fence = {"consumer": self._name, "epoch": claim.epoch} if claim.epoch else None
+        fence = {"consumer": self._name, "epoch": claim.epoch}
         reader = Reader(self._session.cluster, self._streams, claim.is_interrupted, fence)
         following = Following(self._sessions, self._streams, self._stored or "earliest", None, reader)
         while not claim.is_interrupted():
@@ -311,11 +300,9 @@ class _Run(Generic[T]):
                 if not places:
                     return False
                 self._handled = None
-                if not isinstance(error, FencedError):
-                    if may_be_done and places[0] and place_of(places[0]) == place_of(to):
-                        break
-                    if not claim.epoch:
-                        raise
+                is_there = places[0] is not None and place_of(places[0]) == place_of(to)
+                if may_be_done and is_there and not isinstance(error, FencedError):
+                    break
                 claim.is_lost = True
             except (NotSubmittedError, UnknownOutcomeError) as error:
                 if is_last or (claim.is_interrupted() and not claim.is_lost and not self._session.is_ending):

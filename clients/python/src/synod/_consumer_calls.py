@@ -1,17 +1,13 @@
-"""The calls about one consumer, with their substitutes at hosts of 0.4.0 and below protocol level 5."""
+"""The calls about one consumer."""
 
 import asyncio
 import json
 from dataclasses import dataclass
-from time import monotonic
 from typing import Any, Literal, TypeAlias
 
-from ._append import Append, Move, encode
 from ._cluster import Cluster
-from ._codec import JSON
-from ._errors import FORBIDDEN, ConflictError, HostError, SynodError, UnknownOutcomeError
+from ._errors import HostError, UnknownOutcomeError
 from ._position import Position, place_of, position_at
-from ._reader import Reader
 from ._writer import Writer
 
 Target: TypeAlias = Position | Literal["earliest", "latest"]
@@ -19,24 +15,18 @@ Target: TypeAlias = Position | Literal["earliest", "latest"]
 
 @dataclass(frozen=True, slots=True)
 class State:
-    """A consumer as a learner describes it. A host of 0.4.0 has neither epochs nor generations."""
+    """A consumer as a learner describes it."""
 
     log: str
     position: Position | None
-    epoch: int | None = None
-    generation: int | None = None
-    has_failure: bool = False
+    epoch: int
+    generation: int
+    has_failure: bool
 
 
 def _state_of(answer: dict[str, Any]) -> State:
     position = position_at(answer["logId"], answer["position"]) if answer.get("position") else None
     return State(answer["logId"], position, answer["epoch"], answer["generation"], bool(answer.get("failure")))
-
-
-def _problem_of(error: Exception) -> str | None:
-    if isinstance(error, HostError) and error.is_absent:
-        return "not-found"
-    return error.problem if isinstance(error, SynodError) else None
 
 
 class ConsumerCalls:
@@ -52,15 +42,7 @@ class ConsumerCalls:
         return await self.cluster.ask("reads", self._state_at)
 
     async def _state_at(self, host: str) -> State:
-        try:
-            return _state_of(await self.cluster.get(host, "/api/consumers/state", {"name": self.name}))
-        except HostError as error:
-            if not error.is_absent:
-                raise
-        await Reader(self.cluster, ()).end_at(host)
-        answer = await self.cluster.get(host, "/api/consumers")
-        places = (one["position"] for one in answer["consumers"] if one["name"] == self.name)
-        return State(answer["logId"], next((position_at(answer["logId"], place) for place in places), None))
+        return _state_of(await self.cluster.get(host, "/api/consumers/state", {"name": self.name}))
 
     async def as_owner(
         self,
@@ -70,49 +52,22 @@ class ConsumerCalls:
         hedge_seconds: float,
         seconds: float | None = None,
     ) -> State:
-        """Makes a call of an owner. The answer to a claim has no epoch if the cluster has no owners."""
-
-        async def attempt(host: str) -> State:
-            try:
-                return await self._post(host, verb, members)
-            except (HostError, SynodError) as error:
-                # A host demands an operator's token for any POST that it does not know.
-                if (problem := _problem_of(error)) in ("not-found", FORBIDDEN, "not-upgraded"):
-                    state = await self._state_at(host)
-                    if verb == "claim" and (state.epoch is None or problem == "not-upgraded"):
-                        return State(state.log, state.position)
-                    if problem == "not-found":
-                        raise HostError("a host of 0.4.0 has answered, and a balancer may choose another") from None
-                raise
-
-        return await self.cluster.ask("reads", attempt, seconds=seconds, hedge_seconds=hedge_seconds)
+        """Makes a call of an owner."""
+        return await self.cluster.ask(
+            "reads", lambda host: self._post(host, verb, members), seconds=seconds, hedge_seconds=hedge_seconds
+        )
 
     async def reset(self, to: Target | None) -> None:
-        """Sets the position whoever owns the consumer, or deletes the consumer if there is no target."""
+        """Sets the position whoever owns the consumer, or deletes the consumer if there is no target.
 
-        async def attempt(host: str) -> tuple[str, State]:
-            return host, await self._state_at(host)
+        The call goes to a learner that has just answered, and only once, since a late copy would undo later progress.
+        """
 
-        deadline = monotonic() + self.cluster.timeout
-        host, state = await self.cluster.ask("reads", attempt)
-        if state.epoch is not None and await self._reset_at(host, to):
-            return
-        if isinstance(to, str):
-            reader = Reader(self.cluster, self.streams)
-            to = await (reader.beginning() if to == "earliest" else reader.end())
-        start = state.position
-        while start or to:
-            try:
-                append = encode(JSON, Append(), Move(self.name, start, to))
-                await self.writer.write(append)
-                return
-            except ConflictError as error:
-                if monotonic() >= deadline:
-                    raise
-                start = error.conflicts[0].actual
+        async def attempt(host: str) -> str:
+            await self._state_at(host)
+            return host
 
-    async def _reset_at(self, host: str, to: Target | None) -> bool:
-        """Sends a reset only once, since a late copy would undo later progress. Returns false below level 5."""
+        host = await self.cluster.ask("reads", attempt)
         try:
             async with asyncio.timeout(self.cluster.timeout):
                 if to is None:
@@ -121,17 +76,13 @@ class ConsumerCalls:
                     await self._post(host, "reset", {"from": place_of(to), "log": to.log})
                 else:
                     await self._post(host, "reset", {"from": to})
-        except SynodError as error:
-            if error.problem != "not-upgraded":
-                raise
-            return False
         except (HostError, TimeoutError) as error:
-            if to is not None or _problem_of(error) != "not-found":
-                why = str(error) or "no answer"
-                raise UnknownOutcomeError(f"the consumer may be changed, or may yet be: {why}") from None
-            # Either the consumer does not exist, or a balancer has passed the call to a host of 0.4.0.
-            return (await self.state()).position is None
-        return True
+            # What is absent may be the consumer, or the call: a balancer may have chosen a client-service this time.
+            is_absent = isinstance(error, HostError) and error.is_absent
+            if to is None and is_absent and (await self.state()).position is None:
+                return
+            why = str(error) or "no answer"
+            raise UnknownOutcomeError(f"the consumer may be changed, or may yet be: {why}") from None
 
     async def _post(self, host: str, verb: str, members: dict[str, object]) -> State:
         body = json.dumps({"name": self.name, **members})

@@ -115,14 +115,6 @@ class HostError(Exception):
         """Whether the call has certainly had no effect."""
 
 
-class OutdatedHostError(HostError):
-    """A host has written an append, but is too old to name the log."""
-
-    def __init__(self) -> None:
-        super().__init__("the append is written, but its position needs a host of Synod 0.4.0 or later")
-        self.is_lasting = True
-
-
 UNANSWERED = (UnknownOutcomeError, NotSubmittedError)
 """After these errors no call decides again, because its append may be written, or its time is up."""
 FORBIDDEN = "role-too-small"
@@ -158,9 +150,7 @@ def error_of(problem: str, members: Mapping[str, Any]) -> SynodError | HostError
 
 def placed(place: Mapping[str, Any], offset: int = 0) -> tuple[str, int, int]:
     """Returns the log, instance and index of an outcome. Raises `HostError` if only a repeat can tell them all."""
-    if "logId" not in place:
-        raise OutdatedHostError
-    if place["index"] is None:
+    if "logId" not in place or place["index"] is None:
         raise HostError("no learner has told the position")
     return place["logId"], place["instance"], place["index"] + offset
 

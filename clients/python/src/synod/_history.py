@@ -90,7 +90,7 @@ class History(Generic[T]):
         """Whether a value of these streams is erased, also by the erasure of another stream that had the value.
 
         If one is, `update` and `if_unchanged` raise `LogGoneError` unless this property has been read. So put it first
-        in a condition. A host of 0.4.0 makes it true as soon as the log has any erasure.
+        in a condition.
         """
         self._was_asked = True
         return self._has_erased
@@ -133,8 +133,8 @@ class Freshness:
     """Says whether what was read may be continued, and whether a decision on it counts (rules T16 to T18)."""
 
     log: str
-    last_erasure: int | None
-    """The values reflect the erasures up to this instance. `None` if the host does not tell."""
+    last_erasure: int
+    """The values reflect the erasures up to this instance."""
     of_streams: float
     """No later erasure has taken a value of the streams that were read."""
     mark: int | None
@@ -144,7 +144,7 @@ class Freshness:
 
     def holds_at(self, later: "Freshness") -> bool:
         """Returns whether neither an erasure of these streams nor a restore has come between."""
-        return self.log == later.log and self.last_erasure is not None and later.of_streams <= self.last_erasure
+        return self.log == later.log and later.of_streams <= self.last_erasure
 
     def mark_json(self, called_at: int) -> str:
         return f',"erasureMark":{self.mark}' if self.mark == 0 or self.confirmed_at < called_at else ""
@@ -160,11 +160,6 @@ class Page:
     is_complete: bool
     has_erased: bool
     freshness: Freshness
-
-    @property
-    def has_known_erasure(self) -> bool:
-        """A host that names no last erasure calls every stream erased."""
-        return self.has_erased and self.freshness.last_erasure is not None
 
 
 def joined(pages: list[Page]) -> Page:

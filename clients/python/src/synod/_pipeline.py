@@ -10,7 +10,7 @@ from websockets.asyncio.client import ClientConnection
 from websockets.exceptions import ConnectionClosed
 
 from ._cluster import Cluster, cancel, logger
-from ._errors import HostError, OutdatedHostError, SynodError, UnavailableError, error_of
+from ._errors import HostError, SynodError, UnavailableError, error_of
 from ._outbox import Outbox
 
 _TICK_SECONDS = 0.1
@@ -33,8 +33,6 @@ class Pipeline:
         """How many connections have failed since the last outcome."""
         self._troubles: dict[str, None] = {}
         """Why they have failed, each reason once."""
-        self._outdated: set[str] = set()
-        """The hosts that are too old. They are asked again when no other host serves, as they may be upgraded."""
 
     def wake(self) -> None:
         """Says that the outbox has new appends."""
@@ -59,7 +57,6 @@ class Pipeline:
                 if is_late and self._troubles:
                     error = UnavailableError(f"{error}; before that, {'; '.join(self._troubles)}")
                 self._outbox.give_up(self._clock.now() if is_late else math.inf, error)
-                self._outdated.clear()
                 continue
             try:
                 await self._serve(socket)
@@ -67,8 +64,6 @@ class Pipeline:
                 self._troubles[f"{host}: {error}"] = None
                 logger.info("Appends leave %s: %s", host, error)
                 self._cluster.demote("appends", host)
-                if isinstance(error, OutdatedHostError):
-                    self._outdated.add(host)
             else:
                 continue
             finally:
@@ -84,8 +79,6 @@ class Pipeline:
         return deadline
 
     async def _open(self, host: str) -> tuple[str, ClientConnection]:
-        if host in self._outdated:
-            raise OutdatedHostError
         return host, await self._cluster.open(host, self._path)
 
     async def _serve(self, socket: ClientConnection) -> None:

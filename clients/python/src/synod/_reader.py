@@ -94,15 +94,6 @@ class Reader:
             raise HostError("no quorum has confirmed the page")
         return page, self._end_after(page["logId"], page["readIndex"])
 
-    async def beginning(self) -> Position:
-        """Returns the earliest position that is retained."""
-
-        async def attempt(host: str) -> Position:
-            page, _ = await self._get_confirmed(host, "/api/values", self._query("earliest") | {"limit": 1})
-            return Position(page["logId"], page["firstInstance"], 0)
-
-        return await self._cluster.ask("reads", attempt, is_stopped=self._is_stopped)
-
     async def list_streams(self, prefix: str, after: str, limit: int) -> StreamPage:
         """Returns a page of streams that covers all that was written before the call."""
 
@@ -113,11 +104,8 @@ class Reader:
 
         return await self._cluster.ask("reads", attempt, is_stopped=self._is_stopped)
 
-    async def page(self, start: Start, end: Position, wait_seconds: float = 0, *, finds_erasures: bool = False) -> Page:
-        """Returns the page that begins at `start`, from a learner that has reached `end`.
-
-        `finds_erasures` says that `has_erased` is needed, which costs a further request at an older host.
-        """
+    async def page(self, start: Start, end: Position, wait_seconds: float = 0) -> Page:
+        """Returns the page that begins at `start`, from a learner that has reached `end`."""
         query = self._query(start, wait_seconds)
 
         async def attempt(host: str) -> Page:
@@ -130,7 +118,7 @@ class Reader:
                     raise HostError("it is changing to another log")
             elif page["lastInstance"] + 1 < instance_of(end):
                 raise HostError("it is behind")
-            return await self._take(host, start, page, 0, finds_erasures)
+            return self._take(start, page, 0)
 
         return await self._cluster.ask(
             "reads",
@@ -147,7 +135,7 @@ class Reader:
             return query | {"from": place_of(start), "log": start.log}
         return query | {"from": _log_time(start).isoformat() if isinstance(start, datetime) else start or "earliest"}
 
-    async def _take(self, host: str, start: Start, page: Any, asked_at: int, finds_erasures: bool = True) -> Page:
+    def _take(self, start: Start, page: Any, asked_at: int) -> Page:
         if start != "earliest" and not page["complete"]:
             error = LogGoneError(
                 f"retention has dropped the log before instance {page['firstInstance']}, so values"
@@ -155,26 +143,14 @@ class Reader:
             )
             error.problem = "gone"
             raise error
-        has_erased = page.get("erased", any(raw.get("erased") for raw in page["values"]))
-        last_erasure = page.get("lastErasure")
-        if "erased" not in page and finds_erasures and self._streams:
-            has_erased = await self._has_any_erasure(host)
-            last_erasure = None if has_erased else 0
-        of_streams = page.get("lastStreamErasure", math.inf if last_erasure is None else last_erasure)
+        has_erased = page["erased"] if self._streams else any(raw.get("erased") for raw in page["values"])
+        # Only a read of streams is ever continued, and only its pages say when those streams last lost a value.
+        last_erasure, of_streams = page.get("lastErasure", 0), page.get("lastStreamErasure", math.inf)
         fresh = Freshness(page["logId"], last_erasure, of_streams, page.get("erasureMark"), asked_at)
         if self._streams:
             self._cluster.erasure_mark = fresh.mark
         following = position_at(page["logId"], page["next"])
         return Page(page["values"], following, page["lastInstance"], page["complete"], has_erased, fresh)
-
-    async def _has_any_erasure(self, host: str) -> bool:
-        """A host of 0.4.0 knows only whether the log has any erasure, and an older host has none."""
-        try:
-            return bool((await self._cluster.get(host, "/api/erasures/latest"))["instance"])
-        except HostError as error:
-            if error.is_absent:
-                return False
-            raise
 
     async def read(self, start: Start, first_seconds: float | None = None, *, may_lag: bool = False) -> Page:
         """Returns all from `start` to the present as one page. `first_seconds` is the timeout of the first request."""
@@ -190,10 +166,10 @@ class Reader:
             if may_lag:
                 page = await self._get_local(host, self._query(start))
                 if page.get("erasureMark") and (not isinstance(start, Position) or _has_reached(page, start)):
-                    return await self._take(host, start, page, 0), self._end_after(page["logId"], page["lastInstance"])
+                    return self._take(start, page, 0), self._end_after(page["logId"], page["lastInstance"])
             asked_at = tick()
             page, end = await self._get_confirmed(host, "/api/values", self._query(start))
-            return await self._take(host, start, page, asked_at), end
+            return self._take(start, page, asked_at), end
 
         return await self._cluster.ask("reads", attempt, seconds=seconds, is_stopped=self._is_stopped)
 
@@ -240,7 +216,7 @@ class Pages:
         if self._end is None:
             page, self._end = await self._reader.first_page(self._next, self._first_seconds, may_lag=self.may_lag)
         else:
-            page = await self._reader.page(self._next, self._end, finds_erasures=True)
+            page = await self._reader.page(self._next, self._end)
         self._next = page.next
         if page.next.log == self._end.log:
             self.has_ended = page.next >= self._end

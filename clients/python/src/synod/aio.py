@@ -438,7 +438,7 @@ class Consumer(Generic[T]):
     def epoch(self) -> int:
         """The epoch of the last claim. Every later owner has a higher one, so a handler can use it as a fencing number.
 
-        It is 0 before the first claim, and in a cluster below protocol level 5.
+        It is 0 before the first claim.
         """
         return self._consuming.epoch
 
