@@ -90,12 +90,12 @@ class ApplicationThreadsTests {
                     members.call(2, "/api/checkpoints?all=true", null).body()).contains("\"instance\":" + snapshot));
 
             Log<String> log = synod.log(Codec.TEXT);
-            try (LogReader<String> reader = log.read(synod.position().get(60, TimeUnit.SECONDS))) {
+            try (LogReader<String> reader = log.follow(synod.position().get(60, TimeUnit.SECONDS))) {
                 log.append(Append.of("one").to("orders")).get(60, TimeUnit.SECONDS);
                 assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo("one");
             }
             try (Synod distant = Synod.connect(Map.of("paxos.cluster.replicas", members.addresses()));
-                    LogReader<String> reader = distant.log(Codec.TEXT).readAll()) {
+                    LogReader<String> reader = distant.log(Codec.TEXT).followAll()) {
                 assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo("one");
                 assertThat(distant.log(Codec.TEXT).stream("orders").readLast(1)).hasSize(1);
                 assertThat(Counter.at(distant).read().sum()).isEqualTo(100);
@@ -150,7 +150,7 @@ class ApplicationThreadsTests {
             Synod synod = embedded ? member : Synod.connect(Map.of("paxos.cluster.replicas", members.addresses()));
             Log<String> log = synod.log(Codec.TEXT);
             log.append(Append.of("one").to("orders")).join();
-            LogReader<String> reader = log.readAll();
+            LogReader<String> reader = log.followAll();
             assertThat(reader.poll(SOON)).isNotNull();
             Replicated<Counter> counter = Counter.at(synod);
             Locks locks = new Locks(synod, "locks");

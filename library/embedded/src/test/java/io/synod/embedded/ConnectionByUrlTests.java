@@ -234,7 +234,7 @@ class ConnectionByUrlTests {
 
             assertThat(lease.isHeld()).isTrue();
             assertThat(balancer.answeredBytes()).as("less than one of the values").isLessThan(100_000);
-            try (LogReader<byte[]> reader = synod.log(Codec.BYTES).read(start)) {
+            try (LogReader<byte[]> reader = synod.log(Codec.BYTES).follow(start)) {
                 assertThat(reader.poll(SOON)).isNotNull();
                 for (int i = 0; i < 20; i++) {
                     synod.log(Codec.TEXT).append("beside the reader").join();
@@ -371,7 +371,7 @@ class ConnectionByUrlTests {
             new Locks(synod, "shop-locks").acquire("job").close();
             List<ThrowingCallable> foreign = List.of(() -> log.stream("bank-1").read(),
                     () -> log.stream("shop-2").and(log.streamsWithPrefix("b")).readLast(1),
-                    () -> log.readAll().poll(SOON),
+                    () -> log.followAll().poll(SOON),
                     () -> log.stream("bank-1").followAll().poll(SOON), () -> log.consumer("bank").position(),
                     () -> log.erase("bank-1"), () -> new Locks(synod, "bank").acquire("job"),
                     () -> synod.replicate("bank", Blob.class, new InMemory()).read().length());

@@ -52,7 +52,8 @@ class SingleNodeTests {
                 synod.log(Codec.TEXT).append("run " + expected).join();
             }
         }
-        try (Synod synod = EmbeddedSynod.open(directory); LogReader<String> reader = synod.log(Codec.TEXT).readAll()) {
+        try (Synod synod = EmbeddedSynod.open(directory);
+                LogReader<String> reader = synod.log(Codec.TEXT).followAll()) {
             for (String expected : List.of("run 500", "run 1000", "run 1500")) {
                 assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo(expected);
             }
@@ -87,7 +88,7 @@ class SingleNodeTests {
     void itOpensNoSocketAndLeavesNoThread(boolean durable) throws InterruptedException {
         Leftovers leftovers = new Leftovers();
         try (Synod synod = durable ? EmbeddedSynod.open(directory) : EmbeddedSynod.inMemory();
-                LogReader<byte[]> reader = synod.log(Codec.BYTES).readNew()) {
+                LogReader<byte[]> reader = synod.log(Codec.BYTES).followNew()) {
             Replicated<Counter> counter = Counter.at(synod);
             counter.call().add(1);
             assertThat(counter.read().sum()).isEqualTo(1);
@@ -196,7 +197,7 @@ class SingleNodeTests {
     @Test
     void aReaderIsToldThatTheNodeWasClosed() throws InterruptedException {
         Synod synod = EmbeddedSynod.inMemory();
-        try (LogReader<String> reader = synod.log(Codec.TEXT).readAll()) {
+        try (LogReader<String> reader = synod.log(Codec.TEXT).followAll()) {
             assertThat(reader.poll(Duration.ofMillis(50))).isNull();
             synod.close();
             assertThatThrownBy(() -> reader.poll(SOON)).isInstanceOfSatisfying(RefusedException.class,
@@ -239,7 +240,7 @@ class SingleNodeTests {
             Position after = log.append(new byte[1]).join();
             await().atMost(Duration.ofSeconds(50)).pollInterval(Duration.ofMillis(1)).until(() -> {
                 IntStream.range(0, 5).forEach(_ -> log.append(new byte[1 << 20]).join());
-                try (LogReader<byte[]> reader = log.readAll()) {
+                try (LogReader<byte[]> reader = log.followAll()) {
                     return after.isBefore(Objects.requireNonNull(reader.poll(Duration.ofSeconds(10))).position());
                 }
             });

@@ -44,7 +44,7 @@ class SmallHeapTests {
                         Thread.ofPlatform()::start);
                 awaitAll(() -> log.append(new byte[VALUE_BYTES]));
                 commands.join();
-                try (LogReader<byte[]> reader = log.readAll()) {
+                try (LogReader<byte[]> reader = log.followAll()) {
                     for (int i = 0; i < VALUES; i++) {
                         Objects.requireNonNull(reader.poll(Duration.ofSeconds(60)));
                     }

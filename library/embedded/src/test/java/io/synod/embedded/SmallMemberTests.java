@@ -91,7 +91,7 @@ class SmallMemberTests {
         assertThat(Objects.requireNonNull(log.consumer(consumer).position()).instance()).isEqualTo(1);
         assertThat(log.stream("old").readLast(5)).hasSize(2);
         assertThat(log.stream("old").read().values()).containsExactly("first", "last");
-        try (LogReader<String> reader = log.readAll()) {
+        try (LogReader<String> reader = log.followAll()) {
             assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo("first");
         }
     }

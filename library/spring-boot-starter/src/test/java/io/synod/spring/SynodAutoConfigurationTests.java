@@ -184,7 +184,7 @@ class SynodAutoConfigurationTests {
         try {
             withFile.withPropertyValues("synod.http.replica-0=127.0.0.1:" + learner.getAddress().getPort(),
                     "synod.token-file=" + Files.writeString(directory.resolve("token"), "secret")).run(context -> {
-                        try (LogReader<String> reader = context.getBean(Synod.class).log(Codec.TEXT).readAll()) {
+                        try (LogReader<String> reader = context.getBean(Synod.class).log(Codec.TEXT).followAll()) {
                             assertThatThrownBy(() -> reader.poll(Duration.ofSeconds(20))).hasMessageContaining("403");
                         }
                     });

@@ -31,7 +31,7 @@ class AutoConfigureSynodTests {
         assertThat(synod).isSameAs(cluster.synod());
         Position first = synod.log(Codec.TEXT).append("first").join();
         cluster.kill(cluster.leader());
-        try (LogReader<String> reader = synod.log(Codec.TEXT).readAll()) {
+        try (LogReader<String> reader = synod.log(Codec.TEXT).followAll()) {
             assertThat(reader.poll(Duration.ofSeconds(30))).isEqualTo(new Entry<>(first, "first"));
         }
     }

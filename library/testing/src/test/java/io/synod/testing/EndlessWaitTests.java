@@ -23,7 +23,7 @@ class EndlessWaitTests {
     void aReaderMayWaitForEver(TestCluster cluster) throws InterruptedException {
         Log<String> log = cluster.connect().log(Codec.TEXT);
         log.append("a").join();
-        try (LogReader<String> reader = log.readAll()) {
+        try (LogReader<String> reader = log.followAll()) {
             assertThat(reader.poll(FOREVER)).extracting("value").isEqualTo("a");
         }
     }

@@ -70,8 +70,8 @@ class ErasureTests {
             Position empty = log.append(Append.of("").to("user-18")).join();
             var _ = log.erase("user-17");
 
-            try (LogReader<String> skipping = log.read(secret);
-                    LogReader<String> seeing = log.withErased().read(secret)) {
+            try (LogReader<String> skipping = log.follow(secret);
+                    LogReader<String> seeing = log.withErased().follow(secret)) {
                 assertThat(skipping.poll(SOON)).isEqualTo(new Entry<>(empty, ""));
                 Entry<String> erased = Objects.requireNonNull(seeing.poll(SOON));
                 assertThat(erased.isErased()).isTrue();

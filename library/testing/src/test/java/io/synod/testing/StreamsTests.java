@@ -71,7 +71,7 @@ class StreamsTests {
         assertThat(log.streamsWithPrefix("booking-").readLast(2)).extracting(StreamEntry::value)
                 .containsExactly("paid", "other");
         assertThat(log.stream("booking-17").read(history.next()).values()).isEmpty();
-        try (LogReader<String> reader = log.read(first)) {
+        try (LogReader<String> reader = log.follow(first)) {
             assertThat(reader.poll(Duration.ofSeconds(30))).isEqualTo(new Entry<>(first, "booked"));
         }
     }

@@ -30,7 +30,7 @@ class TestClusterTests {
 
     private static List<String> read(Synod synod, int count) throws InterruptedException {
         List<String> values = new ArrayList<>();
-        try (LogReader<String> reader = synod.log(Codec.TEXT).readAll()) {
+        try (LogReader<String> reader = synod.log(Codec.TEXT).followAll()) {
             while (values.size() < count) {
                 values.add(Objects.requireNonNull(reader.poll(Duration.ofSeconds(30))).value());
             }
@@ -41,7 +41,7 @@ class TestClusterTests {
     @BeforeEach
     void eachTestBeginsWithAnEmptyLog(Synod synod) throws InterruptedException {
         Position first = synod.log(Codec.TEXT).append("first").join();
-        try (LogReader<String> reader = synod.log(Codec.TEXT).readAll()) {
+        try (LogReader<String> reader = synod.log(Codec.TEXT).followAll()) {
             assertThat(reader.poll(Duration.ofSeconds(30))).isEqualTo(new Entry<>(first, "first"));
         }
     }

@@ -59,7 +59,7 @@ class CutOffIT {
         HttpClient http = HttpClient.newHttpClient();
         try (ProcessCluster cluster = ProcessCluster.up(directory, "--replicas", "3");
                 io.synod.Synod library = io.synod.Synod.connect(cluster.synod().data().resolve("cluster.properties"));
-                LogReader<String> reader = library.log(Codec.TEXT).readAll()) {
+                LogReader<String> reader = library.log(Codec.TEXT).followAll()) {
             assertThat(cluster.submit("replica-0", "before", "before").status()).isEqualTo(201);
             assertThat(next(reader)).isEqualTo("before");
             Synod.Running tail = cluster.synod().startWithPipe("tail", "--follow", "-n", "2", "--format", "raw");

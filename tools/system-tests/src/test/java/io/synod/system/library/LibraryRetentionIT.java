@@ -105,7 +105,7 @@ class LibraryRetentionIT {
 
     @Test
     void aReaderWaitsForTheLearnerThatHasItsPosition() throws Exception {
-        try (var synod = connect(); LogReader<String> reader = synod.log(Codec.TEXT).read(beginning)) {
+        try (var synod = connect(); LogReader<String> reader = synod.log(Codec.TEXT).follow(beginning)) {
             cluster.kill("learner-1");
             try {
                 assertThat(reader.poll(Duration.ofSeconds(2))).isNull();
@@ -128,7 +128,7 @@ class LibraryRetentionIT {
 
     @Test
     void aReaderIsToldOfWhatNoLearnerHas() throws IOException {
-        try (var synod = connectWithoutLearner1(); LogReader<String> reader = synod.log(Codec.TEXT).read(beginning)) {
+        try (var synod = connectWithoutLearner1(); LogReader<String> reader = synod.log(Codec.TEXT).follow(beginning)) {
             assertThatThrownBy(() -> reader.poll(Duration.ofSeconds(15))).isInstanceOf(LogGoneException.class);
         }
     }

@@ -75,7 +75,7 @@ abstract class LibraryScenarios {
             List<CompletableFuture<Position>> appended =
                     IntStream.range(0, 5_000).mapToObj(i -> log.append("value " + i)).toList();
             List<Position> positions = appended.stream().map(CompletableFuture::join).toList();
-            try (LogReader<String> reader = log.read(before)) {
+            try (LogReader<String> reader = log.follow(before)) {
                 for (int i = 0; i < positions.size(); i++) {
                     assertThat(reader.poll(SOON)).isEqualTo(new Entry<>(positions.get(i), "value " + i));
                 }
@@ -244,7 +244,7 @@ abstract class LibraryScenarios {
                 return Integer.valueOf(Codec.TEXT.decode(bytes));
             }
         };
-        try (Synod synod = connect(); LogReader<Integer> reader = synod.log(numbers).readNew()) {
+        try (Synod synod = connect(); LogReader<Integer> reader = synod.log(numbers).followNew()) {
             List.of("1", "two", "3").forEach(text -> synod.log(Codec.TEXT).append(text).join());
 
             assertThat(Objects.requireNonNull(reader.poll(SOON)).value()).isEqualTo(1);

@@ -182,7 +182,7 @@ class ObjectsIT {
     void readersAndSnapshotsFollowTheMembers(@TempDir Path other) throws InterruptedException {
         try (ProcessCluster moving = ProcessCluster.up(other, "--replicas", "1");
                 var synod = io.synod.Synod.connect(moving.synod().data().resolve("cluster.properties"));
-                LogReader<String> reader = synod.log(Codec.TEXT).readAll()) {
+                LogReader<String> reader = synod.log(Codec.TEXT).followAll()) {
             Job job = synod.replicate("job", Job.class, new InMemory()).call();
             job.run(false);
             synod.log(Codec.TEXT).append("before").join();

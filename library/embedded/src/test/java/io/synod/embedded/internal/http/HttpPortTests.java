@@ -147,7 +147,7 @@ class HttpPortTests {
 
                 assertThat(erasure.refresh().instance()).isGreaterThan(at.instance());
                 assertThat(log.stream(stream).read().entries()).isEmpty();
-                try (LogReader<String> reader = log.withErased().read(at)) {
+                try (LogReader<String> reader = log.withErased().follow(at)) {
                     assertThat(Objects.requireNonNull(reader.poll(Duration.ofSeconds(30))).isErased()).isTrue();
                 }
             }
