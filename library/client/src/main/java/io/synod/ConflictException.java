@@ -1,7 +1,6 @@
 package io.synod;
 
 import io.synod.submission.outcome.AppendOutcome;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
@@ -82,17 +81,13 @@ public final class ConflictException extends SynodException {
 
     /**
      * Returns all conditions that failed: first the conditions on streams, then the conditions on consumers. Each group
-     * is in the order of the append. The list is empty if an earlier version of the library serialized this exception.
+     * is in the order of the append.
      */
     public List<Conflict> conflicts() {
         return conflicts;
     }
 
-    /**
-     * Writes the conflicts as plain data, so that earlier versions of the library can still read this exception. Those
-     * versions skip any plain data after the fields. They would fail on a serialized {@link Conflict}, because their
-     * {@code Conflict} class is not serializable.
-     */
+    /** Writes the conflicts as plain data, because a {@link Conflict} is not serializable. */
     private void writeObject(ObjectOutputStream out) throws IOException {
         out.defaultWriteObject();
         out.writeInt(conflicts.size());
@@ -116,20 +111,11 @@ public final class ConflictException extends SynodException {
     private void readObject(ObjectInputStream in) throws IOException, ClassNotFoundException {
         in.defaultReadObject();
         List<Conflict> read = new ArrayList<>();
-        for (int left = readCount(in); left > 0; left--) {
+        for (int left = in.readInt(); left > 0; left--) {
             read.add(new Conflict(Kind.valueOf(in.readUTF()), in.readUTF(), readPosition(in), readPosition(in)));
         }
         conflicts = List.copyOf(read);
         fenced = List.of();
-    }
-
-    private static int readCount(ObjectInputStream in) throws IOException {
-        try {
-            return in.readInt();
-        } catch (EOFException ignored) {
-            // An earlier version of the library wrote nothing after the fields.
-            return 0;
-        }
     }
 
     private static @Nullable Position readPosition(ObjectInputStream in) throws IOException {

@@ -5,7 +5,6 @@ import io.synod.internal.read.ClaimKeeper;
 import io.synod.internal.read.ClaimMachine;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.ConsumerView;
-import io.synod.protocol.Levels;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
 import java.util.List;
@@ -209,7 +208,7 @@ public final class ConsumerClaim<T> implements AutoCloseable {
     private void changeParking(Position value, ConsumerAction action) {
         if (granted == null) {
             throw new SynodException("the consumer '" + name + "' runs without an owner, so it can park no value;"
-                    + " that needs protocol level " + Levels.OWNERSHIP + " and a token that may write");
+                    + " that needs a token that may write");
         }
         try {
             keeper.changeParking(Log.placeOf(value), action);

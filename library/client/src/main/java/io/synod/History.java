@@ -63,8 +63,7 @@ public final class History<T> {
 
     /**
      * Returns whether a value of these streams is erased in the part of the log that was read, also by the erasure of
-     * another stream that had the value. False is certain. A learner of Synod 0.4.0 makes the answer true as soon as
-     * the log has any erasure.
+     * another stream that had the value. False is certain.
      *
      * <p>{@link LogStream#update} and {@link Append#ifUnchanged(History)} refuse a history with an erased value unless
      * this method was called on it. So put the call first in a condition, where no other operand can skip it.

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A new consumer begins at the earliest value that is retained. One process at a time <em>owns</em> a consumer and
  * gets its values. Others that run it under the same name stand by, and one of them takes over when the owner stops.
  *
- * <p>A consumer runs without an owner below protocol level 5, and in a client on UDP whose token may only read. It logs
- * a warning then. If two such consumers run under the same name, one of them soon gets a {@link ConflictException}.
+ * <p>A consumer runs without an owner in a client on UDP whose token may only read. It logs a warning then.
+ * If two such consumers run under the same name, one of them soon gets a {@link ConflictException}.
  *
  * <p>Only one thread may run a consumer, but any thread may call the other methods.
  */

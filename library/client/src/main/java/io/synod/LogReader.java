@@ -74,8 +74,7 @@ public final class LogReader<T> implements Iterable<Entry<T>>, AutoCloseable {
 
     /**
      * Returns false if this reader was to begin at the earliest value or at a time, and retention may have dropped
-     * values that it would have got. The answer is known once {@link #position} is not null. Learners of Synod 0.3.0
-     * and earlier do not tell a reader, so with those the answer is always true.
+     * values that it would have got. The answer is known once {@link #position} is not null.
      */
     public boolean isComplete() {
         return entries.isComplete();

@@ -303,7 +303,7 @@ class FinalFieldsTests {
         }
     }
 
-    /** Copies of release 0.3.0 fill the set of the constructor without arguments, and all copies must agree. */
+    /** Release 0.3.0 filled the set of the constructor without arguments, and a replay of its log must agree. */
     @Test
     void anArgumentStillGetsTheContainersOfItsConstructorWithoutArguments() {
         InMemoryTags tags = new InMemoryTags();
@@ -529,7 +529,7 @@ class FinalFieldsTests {
         }
     }
 
-    /** Copies of release 0.3.0 fill the one list twice, and all copies must agree. */
+    /** Release 0.3.0 filled the one list twice, and a replay of its log must agree. */
     @Test
     void listsThatBeginAsOneAreStillOneInACommand() {
         InMemoryMail mail = new InMemoryMail();

@@ -79,20 +79,21 @@ class ReaderThreadTests {
                 .digest((key.group(1) + ACCEPT_SALT).getBytes(StandardCharsets.UTF_8));
         socket.getOutputStream()
                 .write(("HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-                        + "Sec-WebSocket-Protocol: synod.binary.v1\r\nSec-WebSocket-Accept: "
+                        + "Sec-WebSocket-Protocol: synod.binary.v2\r\nSec-WebSocket-Accept: "
                         + Base64.getEncoder().encodeToString(accept) + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
         // The client's handshake is complete when it answers a ping, as a learner waits for it to.
         socket.getOutputStream().write(new byte[] {(byte) 0x89, 0});
         assertThat(socket.getInputStream().readNBytes(6)).startsWith(0x8a);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream frame = new DataOutputStream(bytes);
-        frame.writeByte(1);
+        frame.writeByte(2);
         frame.writeLong(0xabc);
         frame.writeLong(instance);
         frame.writeInt(0);
         frame.writeLong(1);
         frame.writeInt(0);
         frame.writeLong(1);
+        frame.writeLong(0);
         frame.writeInt(1);
         frame.writeInt(1);
         frame.writeByte('v');

@@ -58,8 +58,8 @@ class LogPrinterTests {
      * marks the end.
      */
     private static byte[] frame(long log, long instance, long number, String... values) {
-        ByteBuffer frame = ByteBuffer.allocate(125).put((byte) 1).putLong(log).putLong(instance).putInt(0)
-                .putLong(1).putInt(0).putLong(number).putInt(values.length);
+        ByteBuffer frame = ByteBuffer.allocate(133).put((byte) 2).putLong(log).putLong(instance).putInt(0)
+                .putLong(1).putInt(0).putLong(number).putLong(0).putInt(values.length);
         for (String value : values) {
             frame.putInt(value.length()).put(value.getBytes(StandardCharsets.ISO_8859_1));
         }

@@ -1,7 +1,5 @@
 package io.synod.protocol.stream;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * What a binary page of the log says about the values that its reader does not get (rule T10).
  *
@@ -13,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PageLosses(boolean mayHaveDropped, boolean hasOmittedErased, Erasures passed, Erasures met) {
 
-    /** Whether some erasures may have taken a value of the selected streams. Version 0.6.0 knows only two answers. */
+    /** Whether some erasures may have taken a value of the selected streams. */
     public enum Erasures {
         NONE, OF_OTHER_STREAMS, OF_THESE_STREAMS;
 
@@ -26,7 +24,7 @@ public record PageLosses(boolean mayHaveDropped, boolean hasOmittedErased, Erasu
         }
     }
 
-    /** Versions up to 0.4.0 write the kind of a frame in this place, which never has this bit. */
+    /** Clients of 0.7.0 ignore a byte without this bit. */
     private static final int IS_KNOWN = 0x80;
     private static final int DROPPED = 1;
     private static final int ERASED = 2;
@@ -39,9 +37,9 @@ public record PageLosses(boolean mayHaveDropped, boolean hasOmittedErased, Erasu
                 | passed.toBits(PASSES_ERASURE) | met.toBits(MEETS_ERASURE));
     }
 
-    /** Reads what {@link #toByte} wrote; returns null for the byte of an earlier version. */
-    public static @Nullable PageLosses of(byte bits) {
-        return (bits & IS_KNOWN) == 0 ? null : new PageLosses((bits & DROPPED) != 0, (bits & ERASED) != 0,
+    /** Reads what {@link #toByte} wrote. */
+    public static PageLosses of(byte bits) {
+        return new PageLosses((bits & DROPPED) != 0, (bits & ERASED) != 0,
                 Erasures.of(bits, PASSES_ERASURE), Erasures.of(bits, MEETS_ERASURE));
     }
 }

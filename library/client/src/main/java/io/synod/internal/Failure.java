@@ -54,7 +54,7 @@ public sealed class Failure extends RuntimeException {
         }
     }
 
-    /** A learner has refused a call about an erasure. Applications get no subclass for it, as with version 0.4.0. */
+    /** A learner has refused a call about an erasure. Applications get no subclass for it. */
     public static final class NotErased extends Denied {
 
         public NotErased(String message) {

@@ -26,12 +26,10 @@ import org.springframework.util.MimeType;
  * the log. A message with an idempotency key in the header {@link #KEY} is safe to send again. Thread-safe.
  *
  * <p>A value gets streams and headers only if the application asks for them, through {@link #setStreams},
- * {@link #setHeaderPatterns} or the header {@link #STREAMS}. Otherwise it is a plain value, so the adapter also works
- * with a cluster that does not support streams.
+ * {@link #setHeaderPatterns} or the header {@link #STREAMS}. Otherwise it is a plain value.
  *
  * <p>If the application asks for streams or headers, the adapter also copies the tracing headers {@code traceparent}
- * and {@code tracestate} to the value. Under an idempotency key that needs protocol level 4, and a stream or another
- * header. Below that level, the log would refuse a retry with other tracing headers as a different value.
+ * and {@code tracestate} to the value. Under an idempotency key that needs a stream or another header.
  */
 public final class LogMessageHandler<T> extends AbstractMessageHandler {
 

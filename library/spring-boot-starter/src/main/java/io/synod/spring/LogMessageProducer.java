@@ -88,7 +88,7 @@ public final class LogMessageProducer<T> extends MessageProducerSupport implemen
      * Creates an adapter that stores its position as a {@linkplain Log#consumer consumer}, so that operators can see
      * how far behind the adapter is. A new consumer begins with the earliest value that is retained. Of the adapters
      * with one name, one sends messages and the others stand by. After a reset of the consumer, the adapter continues
-     * from the new position. The cluster must support streams.
+     * from the new position.
      *
      * @param log the log to read
      * @param consumer the consumer's name

@@ -71,11 +71,11 @@ public final class ConsumerClient {
         try {
             return new ConsumerReply.Done(learner.consumer(name, action, wait));
         } catch (LearnerException e) {
-            return replyTo(e);
+            return replyTo(action, e);
         }
     }
 
-    private static ConsumerReply replyTo(LearnerException refusal) throws IOException {
+    private static ConsumerReply replyTo(ConsumerAction action, LearnerException refusal) throws IOException {
         String why = refusal.reason();
         int status = refusal.code();
         if (refusal.is(ProblemType.OWNED)) {
@@ -84,23 +84,21 @@ public final class ConsumerClient {
         if (refusal.is(ProblemType.FENCED)) {
             return new ConsumerReply.Fenced(why);
         }
-        if (refusal.is(ProblemType.NOT_UPGRADED)) {
+        if (action instanceof ConsumerAction.Delete && status == HttpURLConnection.HTTP_NOT_FOUND) {
             return new ConsumerReply.Unsupported(why);
         }
         if (refusal.is(ProblemType.OTHER_LOG) || refusal.is(ProblemType.GONE)) {
             throw new Failure.LogGone(why);
         }
-        if (status >= HttpURLConnection.HTTP_INTERNAL_ERROR || status == BUSY
+        // A proxy may have no route for a moment, or may have chosen a service that is no learner.
+        boolean isMisrouted = status == HttpURLConnection.HTTP_NOT_FOUND || status == HttpURLConnection.HTTP_BAD_METHOD;
+        if (isMisrouted || status >= HttpURLConnection.HTTP_INTERNAL_ERROR || status == BUSY
                 || status == HttpURLConnection.HTTP_CLIENT_TIMEOUT) {
             throw refusal;
         }
-        return switch (status) {
-            case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_BAD_METHOD ->
-                    new ConsumerReply.Unsupported("a learner is older than 0.5.0 (" + why + ")");
-            case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
-                    new ConsumerReply.Unsupported(
-                            "an owner needs a submitter's token, and learners of 0.5.0 or later (" + why + ")");
-            default -> throw new Failure(why);
-        };
+        if (status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN) {
+            return new ConsumerReply.Unsupported("an owner needs a submitter's token (" + why + ")");
+        }
+        throw new Failure(why);
     }
 }

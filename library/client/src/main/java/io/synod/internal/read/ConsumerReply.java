@@ -18,7 +18,7 @@ public sealed interface ConsumerReply {
     /** The caller's epoch has ended. */
     record Fenced(String why) implements ConsumerReply {}
 
-    /** The cluster has no owners yet, or a client on UDP has no token that lets it make the call. */
+    /** A client on UDP has no token that lets it make the call, or a deletion has found no consumer. */
     record Unsupported(String why) implements ConsumerReply {}
 
     /** No learner has served. The call may have been carried out all the same. */

@@ -188,9 +188,7 @@ public record ErasureClient(Learners learners) {
                             + "none; an erasure needs an operator's token (synod.token-file, or a command's"
                             + " --token-file)");
             case FORBIDDEN -> new Failure.NotErased(reason + "; an erasure needs an operator's token");
-            case UNSUPPORTED -> new Failure.NotErased(
-                    reason + " (if that learner is older than 0.4.0, upgrade the servers)");
-            case WRONG_REQUEST, CONFLICT -> new Failure.NotErased(reason);
+            case UNSUPPORTED, WRONG_REQUEST, CONFLICT -> new Failure.NotErased(reason);
             default -> new Failure(reason);
         };
     }

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogFeed implements AutoCloseable {
 
-    private static final byte VALUES = 1;
     private static final byte TIMED_VALUES = 2;
     private static final byte DROPPED = 3;
     /** With the pauses between them, so many refusals take several seconds. */
@@ -218,7 +217,7 @@ public final class LogFeed implements AutoCloseable {
             health.onPart();
         }
         if (frame != null) {
-            if (hasValues(frame.get(frame.position()))) {
+            if (frame.get(frame.position()) == TIMED_VALUES) {
                 if (health.passesOver(new LogId(frame.getLong(frame.position() + 1)), learners::all)) {
                     disconnect();
                     return false;
@@ -344,16 +343,12 @@ public final class LogFeed implements AutoCloseable {
         }
     }
 
-    private static boolean hasValues(byte kind) {
-        return kind == VALUES || kind == TIMED_VALUES;
-    }
-
     private boolean give(ByteBuffer frame, Consumer consumer) {
         byte kind = frame.get();
         if (kind == DROPPED) {
             consumer.dropped();
         }
-        if (!hasValues(kind)) {
+        if (kind != TIMED_VALUES) {
             return false;
         }
         // The learner has accepted the position. Its log may have another id, if that log continues the former one.
@@ -366,7 +361,7 @@ public final class LogFeed implements AutoCloseable {
             long sessionInstance = frame.getLong();
             int sessionOrdinal = frame.getInt();
             long number = frame.getLong();
-            long stamp = kind == TIMED_VALUES ? frame.getLong() : 0;
+            long stamp = frame.getLong();
             int count = frame.getInt();
             // A mark of progress names only an instance. Values of that instance that were to be skipped stay skipped.
             index = count == 0 ? Math.max(runIndex, skippedOf(runInstance)) : runIndex;

@@ -5,7 +5,6 @@ import io.synod.internal.Failure;
 import io.synod.internal.read.learner.CalledLearner;
 import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.LearnerException;
-import io.synod.internal.read.learner.LearnerFault;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -37,11 +36,11 @@ public record LogPages(Learners learners, List<String> streams) {
     /** The calling thread itself waits so long for a page, before other learners may have to be asked too. */
     private static final long QUICK_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private record Page(LearnerCalls learner, LogPage content, PageLosses losses) {}
+    private record Page(LearnerCalls learner, LogPage content) {
 
-    /** What a reader must know of a page. */
-    private enum Demand {
-        NOTHING, ERASURES, WHOLE
+        PageLosses losses() {
+            return content.losses();
+        }
     }
 
     /**
@@ -71,7 +70,7 @@ public record LogPages(Learners learners, List<String> streams) {
      */
     public ReadResult read(LogId log, ReadStart from, boolean needsWhole, @Nullable LogEnd seen,
             LogFeed.Consumer consumer) throws InterruptedException {
-        Page page = page(null, request(log, from, seen), needsWhole ? Demand.WHOLE : Demand.ERASURES);
+        Page page = page(null, request(log, from, seen), needsWhole);
         return readOn(page, from, false, false, page.content.mark(), consumer);
     }
 
@@ -79,15 +78,15 @@ public record LogPages(Learners learners, List<String> streams) {
     public ReadResult readAfter(LogId log, LogPosition next, boolean needsWhole, @Nullable LogEnd seen,
             LogFeed.Consumer consumer) throws InterruptedException {
         ReadStart from = new ReadStart.At(next);
-        Page page = page(null, request(log, from, seen), needsWhole ? Demand.WHOLE : Demand.ERASURES);
-        return readOn(page, from, page.losses.passed() == Erasures.OF_THESE_STREAMS, false, page.content.mark(),
+        Page page = page(null, request(log, from, seen), needsWhole);
+        return readOn(page, from, page.losses().passed() == Erasures.OF_THESE_STREAMS, false, page.content.mark(),
                 consumer);
     }
 
     /** Goes on with a read that has broken off, from what its consumer was {@linkplain LogFeed.Consumer#paged told}. */
     public ReadResult resume(ReadResult soFar, LogEnd end, LogFeed.Consumer consumer) throws InterruptedException {
         ReadStart from = new ReadStart.At(soFar.next());
-        Page page = page(null, request(soFar.log(), from, end), Demand.ERASURES);
+        Page page = page(null, request(soFar.log(), from, end), false);
         return readOn(page, from, soFar.mayPassErasure() || !page.content.log().equals(soFar.log()),
                 soFar.hasOmittedErased(), soFar.mark(), consumer);
     }
@@ -95,14 +94,14 @@ public record LogPages(Learners learners, List<String> streams) {
     private ReadResult readOn(Page first, ReadStart from, boolean followsErasure, boolean followsErased,
             long mark, LogFeed.Consumer consumer) throws InterruptedException {
         Page page = first;
-        boolean isComplete = from != ReadStart.Edge.EARLIEST || !page.losses.mayHaveDropped();
+        boolean isComplete = from != ReadStart.Edge.EARLIEST || !page.losses().mayHaveDropped();
         boolean hasOmittedErased = followsErased;
         boolean mayPassErasure = followsErasure;
         LogEnd end = new LogEnd(page.content.log(), page.content.last());
         while (true) {
             give(page, consumer);
-            hasOmittedErased |= page.losses.hasOmittedErased();
-            mayPassErasure |= page.losses.met() == Erasures.OF_THESE_STREAMS;
+            hasOmittedErased |= page.losses().hasOmittedErased();
+            mayPassErasure |= page.losses().met() == Erasures.OF_THESE_STREAMS;
             boolean hasMoved = !from.equals(new ReadStart.At(page.content.next()));
             long served = hasMoved ? page.content.next().instance() : page.content.last() + 1;
             ReadResult soFar = new ReadResult(page.content.log(), page.content.next(), served, isComplete,
@@ -117,7 +116,7 @@ public record LogPages(Learners learners, List<String> streams) {
             }
             // The first page has said where the read ends, so the other pages need no read index.
             page = page(page.learner, request(page.content.log(), new ReadStart.At(page.content.next()), end),
-                    Demand.ERASURES);
+                    false);
             if (!page.content.log().equals(end.log())) {
                 end = new LogEnd(page.content.log(), page.content.last());
                 mayPassErasure = true;
@@ -132,7 +131,7 @@ public record LogPages(Learners learners, List<String> streams) {
      */
     public LogPage probe(LogId log, long instance) throws InterruptedException {
         ReadRequest read = ReadRequest.of(new ReadStart.At(LogPosition.atStartOf(instance)), log, streams);
-        return page(null, new PageRequest(read, false, 1, null), Demand.NOTHING).content;
+        return page(null, new PageRequest(read, false, 1, null), false).content;
     }
 
     /**
@@ -148,12 +147,12 @@ public record LogPages(Learners learners, List<String> streams) {
         LogEnd seen = null;
         while (true) {
             Page page = page(learner, new PageRequest(ReadRequest.of(before, log, streams), true,
-                    (int) Math.min(wanted.getAsLong(), 10_000), seen), Demand.NOTHING);
+                    (int) Math.min(wanted.getAsLong(), 10_000), seen), false);
             give(page, consumer);
             long left = wanted.getAsLong();
             if (left <= 0 || !new LogPosition(page.content.first(), 0).isBefore(page.content.next())) {
                 return new ReadResult(page.content.log(), page.content.next(), page.content.last() + 1,
-                        left <= 0 || !page.losses.mayHaveDropped(), false, true, page.content.mark());
+                        left <= 0 || !page.losses().mayHaveDropped(), false, true, page.content.mark());
             }
             learner = page.learner;
             log = page.content.log();
@@ -188,7 +187,7 @@ public record LogPages(Learners learners, List<String> streams) {
      * @param first the learner to ask first; null for any. One read stays with one learner while that answers, since
      *     learners may have retained different parts
      */
-    private Page page(@Nullable LearnerCalls first, PageRequest request, Demand demand)
+    private Page page(@Nullable LearnerCalls first, PageRequest request, boolean needsWhole)
             throws InterruptedException {
         List<LearnerCalls> all = learners.beginningWith(first);
         int tried = all.size() == 1 ? 0 : first == null ? all.size() : 1;
@@ -196,24 +195,24 @@ public record LogPages(Learners learners, List<String> streams) {
             Endpoint.Pending pending = learners.reads().isLate(learner) ? null : learner.beginPage(request);
             if (pending != null) {
                 Collections.rotate(all, -i);
-                return finish(pending, learner, all, request, demand);
+                return finish(pending, learner, all, request, needsWhole);
             }
         }
-        return firstOf(all, learner -> judge(learner.page(request), learner, demand));
+        return firstOf(all, learner -> judge(learner.page(request), learner, needsWhole));
     }
 
     private Page finish(Endpoint.Pending pending, CalledLearner asked, List<LearnerCalls> all,
-            PageRequest request, Demand demand) throws InterruptedException {
+            PageRequest request, boolean needsWhole) throws InterruptedException {
         try (pending) {
             if (pending.await(QUICK_NANOS_MAX)) {
                 try {
-                    return judge(asked.page(pending), asked, demand);
+                    return judge(asked.page(pending), asked, needsWhole);
                 } catch (IOException ignored) {
                     // The same failure comes again below, where it is reported if no other learner answers.
                 }
             }
             return firstOf(all, learner -> judge(learner.equals(asked) ? asked.page(pending) : learner.page(request),
-                    learner, demand));
+                    learner, needsWhole));
         }
     }
 
@@ -221,38 +220,17 @@ public record LogPages(Learners learners, List<String> streams) {
             throws InterruptedException {
         return learners.ask(all, call, (learner, why) -> switch (why.kind()) {
             case LOST, GONE, CONFLICT -> new Failure.LogGone(why.reason());
-            case UNSUPPORTED -> new Failure(why.reason() + "; its version has no streams, so upgrade the servers");
             case FORBIDDEN -> new Failure(why.reason(), why);
             default -> new Failure(why.reason());
         }).answer();
     }
 
-    private Page judge(LogPage content, LearnerCalls learner, Demand demand) throws IOException, InterruptedException {
-        long first = content.first();
-        PageLosses losses = content.losses();
-        if (losses == null) {
-            // A learner of 0.4.0 or earlier knows only what the log as a whole has lost.
-            losses = new PageLosses(first > 1,
-                    demand != Demand.NOTHING && !streams.isEmpty() && hasErasure(learner),
-                    Erasures.OF_THESE_STREAMS, Erasures.OF_THESE_STREAMS);
-        }
-        if (demand == Demand.WHOLE && losses.mayHaveDropped()) {
+    private Page judge(LogPage content, LearnerCalls learner, boolean needsWhole) throws LearnerException {
+        if (needsWhole && content.losses().mayHaveDropped()) {
             throw new LearnerException(HttpURLConnection.HTTP_GONE, learner
-                    + ": retention has dropped the log before instance " + first + ", so "
+                    + ": retention has dropped the log before instance " + content.first() + ", so "
                     + (streams.isEmpty() ? "a read of the whole log" : streams) + " may lack values");
         }
-        return new Page(learner, content, losses);
-    }
-
-    private static boolean hasErasure(LearnerCalls learner) throws IOException, InterruptedException {
-        try {
-            return learner.erasure(LearnerCalls.LATEST_ERASURE).instance() > 0;
-        } catch (LearnerException e) {
-            if (e.kind() != LearnerFault.Kind.UNSUPPORTED) {
-                throw e;
-            }
-            // A learner of 0.3.0 has neither this call nor erasures.
-            return false;
-        }
+        return new Page(learner, content);
     }
 }

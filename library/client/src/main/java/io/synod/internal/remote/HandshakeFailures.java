@@ -32,7 +32,7 @@ final class HandshakeFailures {
     private static String cause(LearnerException end, boolean isOwn) {
         String text = end.reason();
         if (end.code() == HttpURLConnection.HTTP_NOT_FOUND) {
-            return "it is a client-service, or otherwise no learner or replica of Synod 0.5.0 or later, or the"
+            return "it is a client-service, or otherwise no learner or replica of Synod, or the"
                     + " connection string has the wrong path, or a proxy has no route for the WebSocket "
                     + Multiplexer.PATH;
         }

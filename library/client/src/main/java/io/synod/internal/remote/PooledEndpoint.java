@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One learner of a library on UDP. While the library reads streams often, those reads share a {@link LearnerSocket},
  * which is opened in the background and closed when it is idle. Every other call, and every read without a socket, is
- * an HTTP request of its own. So a learner of 0.4.0, or one that takes no more connections, serves all the same.
- * Thread-safe.
+ * an HTTP request of its own. So a learner that takes no more connections serves all the same. Thread-safe.
  */
 public final class PooledEndpoint implements Endpoint {
 

@@ -379,7 +379,7 @@ final class ObjectCodec extends SharedCodec implements Fingerprint.FieldHasher {
             return field.get(owner);
         }
         // Neither a trial nor a command notes what it has filled. A command still fills other values than scalars
-        // twice, because copies of release 0.3.0 do.
+        // twice, because a replay must agree with the commands that release 0.3.0 has stored.
         if (field.isAlias() && (in.isTrial() || in.references() == null && field.codec() instanceof ScalarCodec)) {
             return null;
         }

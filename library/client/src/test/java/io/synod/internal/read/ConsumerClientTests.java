@@ -1,7 +1,10 @@
 package io.synod.internal.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.answer.ProblemType;
+import io.synod.internal.Failure;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.ConsumerView;
 import io.synod.internal.read.learner.LearnerCalls;
@@ -68,8 +71,23 @@ class ConsumerClientTests {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {401, 403, 404, 405})
-    void aLearnerThatDoesNotTakeTheCallHasNoOwners(int status) throws InterruptedException {
+    @ValueSource(ints = {401, 403})
+    void aTokenThatMayNotClaimGetsNoOwner(int status) throws InterruptedException {
         assertThat(call(CLAIM, refusing(status))).isInstanceOf(ConsumerReply.Unsupported.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {404, 405})
+    void aClaimThatReachesNoLearnerDoesNotRunWithoutAnOwner(int status) throws InterruptedException {
+        assertThat(call(CLAIM, refusing(status))).isInstanceOf(ConsumerReply.Unanswered.class);
+    }
+
+    @Test
+    void aLogThatNeedsAnUpgradeRefusesTheClaim() {
+        LearnerCalls learner = learner(() -> {
+            throw new LearnerException(409, "run 'synod upgrade'", ProblemType.NOT_UPGRADED.uri().toString());
+        });
+        assertThatThrownBy(() -> call(CLAIM, learner)).isInstanceOf(Failure.class)
+                .hasMessageContaining("synod upgrade");
     }
 }

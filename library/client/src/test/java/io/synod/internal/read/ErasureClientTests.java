@@ -58,7 +58,7 @@ class ErasureClientTests {
                     if (method.getName().equals("page")) {
                         long last = 60L + requests.size();
                         return LogPage.read(
-                                ByteBuffer.allocate(36).putLong(last + 1).putInt(0).putLong(1).putLong(last)
+                                ByteBuffer.allocate(45).putLong(last + 1).putInt(0).putLong(1).putLong(last)
                                         .putLong(LOG.value()).array());
                     }
                     if (method.getName().equals("erase")) {
@@ -94,7 +94,7 @@ class ErasureClientTests {
         assertThatThrownBy(() -> erase(learner(refusal(403)))).isInstanceOf(Failure.Denied.class)
                 .hasMessageContaining("an operator's token");
         assertThatThrownBy(() -> erase(learner(refusal(404)), learner(refusal(404))))
-                .isInstanceOf(Failure.Denied.class).hasMessageContainingAll("it answers 404", "upgrade the servers");
+                .isInstanceOf(Failure.Denied.class).hasMessageContaining("it answers 404");
     }
 
     @Test

@@ -51,7 +51,7 @@ class HungLearnerTests {
         private final BlockingQueue<ByteBuffer> frames = new LinkedBlockingQueue<>();
 
         Marking(long next) {
-            frames.add(ByteBuffer.allocate(45).put((byte) 1).putLong(LOG.value()).putLong(next).clear());
+            frames.add(ByteBuffer.allocate(53).put((byte) 2).putLong(LOG.value()).putLong(next).clear());
         }
 
         @Override
@@ -79,7 +79,7 @@ class HungLearnerTests {
                         case "subscribe" -> new Marking(last + 1);
                         case "end" -> new LogEnd(LOG, last);
                         case "page" -> LogPage.read(
-                                ByteBuffer.allocate(36).putLong(last + 1).putInt(0).putLong(1).putLong(last)
+                                ByteBuffer.allocate(45).putLong(last + 1).putInt(0).putLong(1).putLong(last)
                                         .putLong(LOG.value()).array());
                         case "listStreams" -> new StreamListing(LOG, List.of(), "s-" + last, true);
                         case "newestSnapshot" -> new SnapshotCalls.Newest.None();

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.internal.Failure;
-import io.synod.internal.read.learner.ErasureState;
 import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
+import io.synod.protocol.LogPosition;
+import io.synod.protocol.stream.PageLosses;
+import io.synod.protocol.stream.PageLosses.Erasures;
 import io.synod.read.LogPage;
-import io.synod.read.ReadStart;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A learner of 0.4.0 does not say what a stream has lost. */
 class LogPagesTests {
 
     private static final LogId LOG = new LogId(7);
@@ -28,13 +28,12 @@ class LogPagesTests {
         public void complete(long next) {}
     };
 
-    private LearnerCalls former(long first, long lastErasure) {
+    private LearnerCalls retainingFrom(long first) {
+        LogPage page = new LogPage(LogPosition.atStartOf(10), first, 9, LOG,
+                new PageLosses(first > 1, false, Erasures.NONE, Erasures.NONE), 0, ByteBuffer.allocate(1 + Long.BYTES));
         return (LearnerCalls) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {LearnerCalls.class},
                 (self, method, arguments) -> switch (method.getName()) {
-                    case "page" -> LogPage.read(
-                            ByteBuffer.allocate(36).putLong(10).putInt(0).putLong(first).putLong(9)
-                                    .putLong(LOG.value()).array());
-                    case "erasure" -> new ErasureState(LOG, lastErasure, true, List.of(), null);
+                    case "page" -> LogPage.read(page.toBytes());
                     case "equals" -> System.identityHashCode(self) == System.identityHashCode(arguments[0]);
                     case "hashCode" -> (int) first;
                     default -> "the learner from " + first;
@@ -46,17 +45,9 @@ class LogPagesTests {
     }
 
     @Test
-    void t10WhatTheLogHasLostCountsForEachStream() throws Exception {
-        ReadResult cut = pagesAt(former(5, 0)).read(LOG, ReadStart.Edge.EARLIEST, consumer);
-        assertThat(List.of(cut.isComplete(), cut.hasOmittedErased())).containsExactly(false, false);
-        ReadResult erased = pagesAt(former(1, 8)).read(LOG, ReadStart.Edge.EARLIEST, consumer);
-        assertThat(List.of(erased.isComplete(), erased.hasOmittedErased())).containsExactly(true, true);
-    }
-
-    @Test
     void t10AWholeReadGoesToALearnerThatHasItAll() throws Exception {
-        assertThat(pagesAt(former(5, 0), former(1, 0)).readWhole(consumer).isComplete()).isTrue();
-        LogPages allCut = pagesAt(former(5, 0), former(3, 0));
+        assertThat(pagesAt(retainingFrom(5), retainingFrom(1)).readWhole(consumer).isComplete()).isTrue();
+        LogPages allCut = pagesAt(retainingFrom(5), retainingFrom(3));
         assertThatThrownBy(() -> allCut.readWhole(consumer)).isInstanceOf(Failure.LogGone.class);
     }
 }

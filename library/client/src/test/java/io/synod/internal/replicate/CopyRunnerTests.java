@@ -84,8 +84,8 @@ class CopyRunnerTests {
         }
 
         void send(LogId log, long instance, byte @Nullable [] value) {
-            ByteBuffer frame = ByteBuffer.allocate(1_000).put((byte) 1).putLong(log.value()).putLong(instance)
-                    .putInt(0).putLong(1).putInt(0).putLong(instance).putInt(value == null ? 0 : 1);
+            ByteBuffer frame = ByteBuffer.allocate(1_000).put((byte) 2).putLong(log.value()).putLong(instance)
+                    .putInt(0).putLong(1).putInt(0).putLong(instance).putLong(0).putInt(value == null ? 0 : 1);
             frames.add((value == null ? frame : frame.putInt(value.length).put(value)).flip());
         }
 

@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.RowCallbackHandler;
 /**
  * Short texts that a listener keeps beside its position. Each is a further row of the table of positions, with the text
  * in the column {@code retried}. So they are restored with the position, and need neither a migration nor a further
- * privilege. Version 0.5.0 ignores them.
+ * privilege.
  *
  * @param prefix begins the keys of one consumer's notes. It is a hash, since a name could fill the whole column
  * @param newRow the SQL that gives the values of a new note

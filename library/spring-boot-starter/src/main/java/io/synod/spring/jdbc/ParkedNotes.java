@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  */
 final class ParkedNotes {
 
-    /** Repeats a part of the row, and so shows whether an owner of 0.5.0 may have applied a noted value since. */
+    /** Repeats a part of the row, and so shows whether the stored row has moved without these notes. */
     private static final String STAMP = "stamp";
 
     private final Notes notes;
@@ -49,7 +49,8 @@ final class ParkedNotes {
                 && Positions.isBefore(value, row.next()) && !claim.isPassed(value)).toList();
         if (!lost.isEmpty() && !stampOf(row).equals(stored.get(STAMP))) {
             warnings.set("unparked", "may lack the values " + lost + ", which were parked before its last reset."
-                    + " Version 0.5.0 has run since, and may have handled them, so they are not parked again");
+                    + " Its position has moved since without notes of them, so they may be handled, and are not"
+                    + " parked again");
             return;
         }
         warnings.set("unparked", null);

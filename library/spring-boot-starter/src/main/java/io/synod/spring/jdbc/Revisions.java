@@ -98,7 +98,7 @@ final class Revisions {
         onMoved(state);
     }
 
-    /** The note repeats the position, so it shows whether an owner of 0.5.0 has moved the row since. */
+    /** The note repeats the position, so it shows whether the stored row has moved without it. */
     void onMoved(State state) {
         if (projection.revision() > 0) {
             notes.put(BUILT, textOf(state));

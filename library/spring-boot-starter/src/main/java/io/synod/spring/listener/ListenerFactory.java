@@ -143,8 +143,8 @@ record ListenerFactory(ConfigurableListableBeanFactory beans, String consumer, L
 
     private static ConsumerClaim<byte[]> withEpoch(@Nullable ConsumerClaim<byte[]> claim) {
         if (claim == null || claim.epoch() == 0) {
-            throw new Cursor.UselessClaimException("the cluster gives its consumer no owner. A listener needs servers"
-                    + " of 0.5.0 or later after 'synod upgrade', and a token that may write the consumer");
+            throw new Cursor.UselessClaimException("the cluster gives its consumer no owner. A listener needs a token"
+                    + " that may write the consumer");
         }
         return claim;
     }

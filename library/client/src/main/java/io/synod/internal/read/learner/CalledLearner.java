@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A learner in another process, as far as it gets the same calls by HTTP and within a connection. */
@@ -38,12 +37,9 @@ public abstract class CalledLearner implements LearnerCalls {
     private static final Duration STATE_MAX = Duration.ofSeconds(10);
     protected static final Duration ANSWER_MAX = Duration.ofSeconds(30);
     private static final Duration LIMIT_ANSWER_MAX = Duration.ofSeconds(3);
-    private static final long FORMER_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long UPLOADED_BYTES_A_SECOND_MIN = 1 << 20;
 
     final Endpoint endpoint;
-    /** Until this time the learner counts as one of 0.4.0, which has only linearizable pages. */
-    private volatile long formerUntilNanos = System.nanoTime();
 
     protected CalledLearner(Endpoint endpoint) {
         this.endpoint = endpoint;
@@ -51,14 +47,7 @@ public abstract class CalledLearner implements LearnerCalls {
 
     @Override
     public LogPage page(PageRequest request) throws IOException {
-        if (request.seen() != null && System.nanoTime() - formerUntilNanos >= 0) {
-            ServiceCalls.Answer answer = endpoint.call(targetOf(request, request.seen()), null, ANSWER_MAX);
-            if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                return whole(LogPage.read(bodyOf(answer)));
-            }
-            formerUntilNanos = System.nanoTime() + FORMER_NANOS;
-        }
-        return whole(LogPage.read(get(targetOf(request, null))));
+        return whole(LogPage.read(get(targetOf(request))));
     }
 
     /** Waits for the page that {@link #beginPage} has asked for. */
@@ -68,10 +57,11 @@ public abstract class CalledLearner implements LearnerCalls {
 
     /** Asks for a page as {@link Endpoint#begin} does. */
     public Endpoint.@Nullable Pending beginPage(PageRequest request) {
-        return endpoint.begin(targetOf(request, request.seen()));
+        return endpoint.begin(targetOf(request));
     }
 
-    private static String targetOf(PageRequest request, @Nullable LogEnd seen) {
+    private static String targetOf(PageRequest request) {
+        LogEnd seen = request.seen();
         return (seen == null ? PageRequest.LINEARIZABLE_PATH + "?"
                 : PageRequest.LOCAL_PATH + "?seen=" + seen.instance() + "&seenIn=" + seen.log() + "&")
                 + queryOf(request.read()) + (request.isNewestFirst() ? "&order=newest" : "")
@@ -169,12 +159,8 @@ public abstract class CalledLearner implements LearnerCalls {
 
     @Override
     public int valueBytesMax() throws IOException {
-        ServiceCalls.Answer answer = endpoint.call("/peer/extent", null, LIMIT_ANSWER_MAX);
-        // A learner of an earlier release may lack the call, or its fourth number.
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND || bodyOf(answer).length < 4 * Long.BYTES) {
-            return LearnerCalls.super.valueBytesMax();
-        }
-        return (int) ByteBuffer.wrap(answer.body()).getLong(3 * Long.BYTES);
+        byte[] extent = bodyOf(endpoint.call("/peer/extent", null, LIMIT_ANSWER_MAX));
+        return (int) ByteBuffer.wrap(whole(extent.length < 4 * Long.BYTES ? null : extent)).getLong(3 * Long.BYTES);
     }
 
     @Override
@@ -203,13 +189,12 @@ public abstract class CalledLearner implements LearnerCalls {
 
     @Override
     public @Nullable ObjectHistory historyOf(String object) throws IOException {
-        ServiceCalls.Answer answer = endpoint.call("/peer/object?name=" + encode(object), null, STATE_MAX);
-        // A learner of 0.3.0 does not have this call.
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND || answer.body().length == 0) {
+        byte[] history = bodyOf(endpoint.call("/peer/object?name=" + encode(object), null, STATE_MAX));
+        if (history.length == 0) {
             return null;
         }
         try {
-            return ObjectHistory.read(bodyOf(answer));
+            return ObjectHistory.read(history);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -218,7 +203,6 @@ public abstract class CalledLearner implements LearnerCalls {
     @Override
     public void storeSnapshot(String name, LogId log, long instance, Body state)
             throws IOException, InterruptedException {
-        // The log is named in a header, because members of 0.3.0 refuse a parameter that they do not know.
         Endpoint.Reply answer = endpoint.send("PUT", pathOf(name, "" + instance), Map.of(LOG, log.toString()), state,
                 ANSWER_MAX.plusSeconds(state.bytes() / UPLOADED_BYTES_A_SECOND_MIN));
         int status = answer.status();

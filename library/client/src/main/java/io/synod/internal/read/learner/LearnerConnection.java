@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LearnerConnection implements LearnerCalls.Subscription {
 
-    /** Learners that know no time speak only the second subprotocol. */
-    private static final List<String> PROTOCOLS = List.of("synod.binary.v2", "synod.binary.v1");
+    private static final List<String> PROTOCOLS = List.of("synod.binary.v2");
     /** The learner is pinged when this time has passed since both its last sign of life and the last ping. */
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(2);
     /** A ping is left out if another connection has heard the learner within this time. */

@@ -11,7 +11,7 @@ public record LearnerFault(Kind kind, String reason) {
         GONE,
         /** The learner's state forbids the call. For a read, its position is of another log. */
         CONFLICT,
-        /** The learner's version lacks the call. */
+        /** The host has no such call, for example because it is no learner. */
         UNSUPPORTED,
         FENCED, DAMAGED, PAUSED, WRONG_REQUEST, NO_TOKEN, FORBIDDEN, BUSY, UNAVAILABLE, OTHER
     }

@@ -191,9 +191,7 @@ public final class Learners {
      */
     public StreamListing listStreams(ListRequest request) throws InterruptedException {
         return ask(beginningWith(null), one -> one.listStreams(request),
-                (learner, why) -> new Failure(why.kind() != LearnerFault.Kind.UNSUPPORTED ? why.reason()
-                        : learner + " runs a version that cannot list streams; upgrade the servers", why))
-                .answer();
+                (learner, why) -> new Failure(why.reason(), why)).answer();
     }
 
     public ValueLimit valueLimit() {

@@ -49,8 +49,7 @@ final class ActivationWatch implements LogFeed.Consumer {
         }
         if (offer == null) {
             throw new Failure.OutcomeUnknown("no copy of '" + name + "' has answered within "
-                    + FIRST_ANSWER_MAX.toSeconds() + " s. Only a running copy with the library of 0.4.0 or later"
-                    + " can activate its version");
+                    + FIRST_ANSWER_MAX.toSeconds() + " s. Only a running copy can activate its version");
         }
         if (outcome == null) {
             throw new Failure.OutcomeUnknown(offer.text() + " has begun to activate version " + offer.version()

@@ -42,7 +42,6 @@ final class DigestAgreement {
         boolean isReported;
         long untilNanos;
         boolean isOpen = true;
-        boolean needsAllStates;
     }
 
     /**
@@ -153,14 +152,6 @@ final class DigestAgreement {
     }
 
     /**
-     * Has the check that was just begun disputed if another copy leaves out the hash of its state. A copy of 0.3.0 does
-     * so unless it is asked for that hash, however small the state is.
-     */
-    void requireAllStates(long instance) {
-        Objects.requireNonNull(checks.get(instance)).needsAllStates = true;
-    }
-
-    /**
      * Says that this copy's reports up to an instance have come back through the log, or never will. Until then the
      * reports of the others may stand behind the same backlog.
      */
@@ -229,7 +220,7 @@ final class DigestAgreement {
 
     private boolean isDisputed(Check check) {
         Notice.Report own = Objects.requireNonNull(check.reports.get(self));
-        return check.needsAllStates && own.stateHash() != null || check.reports.values().stream()
+        return check.reports.values().stream()
                 .anyMatch(report -> !differ(own.hash(), report.hash()) && differ(own.stateHash(), report.stateHash()));
     }
 

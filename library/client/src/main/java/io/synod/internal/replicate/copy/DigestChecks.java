@@ -148,9 +148,6 @@ final class DigestChecks {
                 new Notice.Report(instance, isComparable ? digest(ofState) : null, machine.throwCount(),
                         withState ? null : ofState);
         schedule.onVerdict(parts.agreement().begin(report), false);
-        if (!machine.isLarge()) {
-            parts.agreement().requireAllStates(instance);
-        }
         // The other copies wait only a moment for the report, so it leaves before the snapshot is written.
         parts.submit(report);
         if (storesSnapshot && isComparable && schedule.begin(log, instance)) {

@@ -34,7 +34,7 @@ final class RolloutNotices {
         if (objection.proposer() != parts.caller()) {
             return;
         }
-        String objector = objection.process().isEmpty() ? "a process with the library of 0.3.0" : objection.process();
+        String objector = objection.process();
         if (!objector.equals(loggedObjector)) {
             loggedObjector = objector;
             parts.emit(new CopyEffect.Log(CopyEffect.Severity.INFO, "This process's version of '" + parts.name()

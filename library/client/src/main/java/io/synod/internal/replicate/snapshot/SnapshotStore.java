@@ -39,7 +39,7 @@ public final class SnapshotStore {
     /** So many instances after a snapshot are quickly read, and their notices tell which other copies run. */
     private static final long READ_ANYWAY = 100;
     public static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** An upload waits longer, since a learner of 0.3.0 gets a snapshot in no other way. */
+    /** An upload waits longer, since a learner that misses it must fetch the whole snapshot from a peer. */
     private static final long UPLOAD_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /**

@@ -110,16 +110,4 @@ class DigestAgreementTests {
         assertThat(slow.judge(DigestAgreement.REPORTS_NANOS)).isEqualTo(NOTHING);
         assertThat(slow.hasOthers()).isTrue();
     }
-
-    @Test
-    void aCheckOfASmallStateIsRepeatedIfACopyOfVersion030HasLeftItsStateOut() {
-        DigestAgreement newer = new DigestAgreement(1);
-        newer.heardOf(2);
-        var _ = newer.begin(new Notice.Report(7, 1L, 0, 5L));
-        newer.requireAllStates(7);
-
-        newer.onReport(2, new Notice.Report(7, 1L, 0, null));
-
-        assertThat(newer.judge(0)).isEqualTo(new DigestAgreement.Verdict(List.of(), 0, 7));
-    }
 }
