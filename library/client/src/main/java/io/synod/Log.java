@@ -521,7 +521,7 @@ public final class Log<T> {
      * @throws UnknownOutcomeException if the erasure may have been made. Repeating it does no harm
      * @throws LogGoneException if the position belongs to a different log
      * @throws SynodException if the token lacks the right, the position has no index or lies beyond the end of the log,
-     *     the log is below protocol level 4, no learner answers, or the thread is interrupted
+     *     no learner answers, or the thread is interrupted
      */
     public Erasure erase(String stream, Position upTo) {
         Objects.requireNonNull(upTo, "upTo is null; erase(stream) erases the whole stream");
@@ -634,20 +634,5 @@ public final class Log<T> {
                 throw SynodException.of(Objects.requireNonNull(e.getCause()));
             }
         }));
-    }
-
-    /** The former name of {@link #follow}. Unlike {@link LogStream#read()}, the reader never ends. */
-    public LogReader<T> read(Position from) {
-        return follow(from);
-    }
-
-    /** The former name of {@link #followAll}. Unlike {@link LogStream#read()}, the reader never ends. */
-    public LogReader<T> readAll() {
-        return followAll();
-    }
-
-    /** The former name of {@link #followNew}. Unlike {@link LogStream#read()}, the reader never ends. */
-    public LogReader<T> readNew() {
-        return followNew();
     }
 }
