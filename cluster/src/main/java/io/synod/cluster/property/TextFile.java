@@ -3,7 +3,6 @@ package io.synod.cluster.property;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * Reads small text files in UTF-8, or in UTF-16 with a byte-order mark. Any other file is refused with an error that
@@ -57,16 +57,14 @@ public final class TextFile {
     /** Decodes the bytes of a file in the same way as {@link #read}. */
     public static String decode(byte[] bytes) throws IOException {
         StringWriter decoded = new StringWriter();
-        try (Reader reader = new InputStreamReader(new ByteArrayInputStream(bytes),
-                (bytes.length > 1 && (bytes[0] & 0xFF) + (bytes[1] & 0xFF) == 0xFE + 0xFF ? StandardCharsets.UTF_16
-                        : StandardCharsets.UTF_8).newDecoder())) {
+        try (Reader reader = new UnicodeReader(new ByteArrayInputStream(bytes))) {
             reader.transferTo(decoded);
         } catch (CharacterCodingException e) {
             // The exception does not say where the bytes are.
             String replaced = new String(bytes, StandardCharsets.UTF_8);
             throw notText(replaced, replaced.indexOf('\uFFFD'));
         }
-        String text = decoded.toString().replaceFirst("^\uFEFF", "").replace("\r\n", "\n").replace('\r', '\n');
+        String text = decoded.toString().replace("\r\n", "\n").replace('\r', '\n');
         if (text.indexOf('\0') >= 0) {
             throw notText(text, text.indexOf('\0'));
         }

@@ -44,6 +44,6 @@ class RelocationTests {
                 .filter(type -> type.getDirectDependenciesFromSelf().stream()
                         .anyMatch(dependency -> dependency.getTargetClass().getName().startsWith(SHADED)))
                 .map(type -> type.getName().replaceAll(".*\\.|\\$.*", "")).distinct())
-                .containsExactlyInAnyOrder("JsonObject", "YamlText", "ConstructorEffects");
+                .containsExactlyInAnyOrder("JsonObject", "YamlText", "TextFile", "ConstructorEffects");
     }
 }
