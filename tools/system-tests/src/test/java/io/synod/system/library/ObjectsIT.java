@@ -142,8 +142,9 @@ class ObjectsIT {
 
     @Test
     void aLogFromBeforeLevel4TakesNewObjectsAfterOneConfirmation(@TempDir Path other) {
-        Synod commands = new Synod(other,
-                Map.of("SYNOD_JAVA_OPTS", "-Dpaxos.cluster.forming-level=3 -Dpaxos.learner.retention.bytes=20MB"));
+        // A build that does not speak level 7 leaves the raise to the operator, so the object begins at level 3.
+        Synod commands = new Synod(other, Map.of("SYNOD_JAVA_OPTS",
+                "-Dsynod.level-highest=6 -Dpaxos.cluster.forming-level=3 -Dpaxos.learner.retention.bytes=20MB"));
         try (ProcessCluster old = ProcessCluster.up(commands, "--replicas", "1");
                 var synod = io.synod.Synod.connect(commands.data().resolve("cluster.properties"))) {
             try (Replicated<Job> kept = synod.replicate("kept", Job.class, new InMemory())) {
