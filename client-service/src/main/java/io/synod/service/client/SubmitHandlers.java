@@ -16,7 +16,6 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.TraceContext;
 import io.synod.submission.Submissions;
 import io.synod.submission.concurrent.ByteBudget;
-import io.synod.submission.concurrent.Timeouts;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;
@@ -43,7 +42,6 @@ final class SubmitHandlers {
     private final int valueBytesMax;
     private final ByteBudget budget;
     private final Duration wait;
-    private final Timeouts timeouts;
 
     /**
      * @param submissions takes a value, and its idempotency key or null
@@ -62,7 +60,6 @@ final class SubmitHandlers {
         this.valueBytesMax = valueBytesMax;
         this.budget = budget;
         this.wait = wait;
-        this.timeouts = new Timeouts(wait.toNanos());
     }
 
     /** The body is the value, whatever its content type. */
@@ -145,15 +142,7 @@ final class SubmitHandlers {
 
     private Placed submitValue(PostedWrite.Value value)
             throws InterruptedException, ExecutionException, TimeoutException {
-        try {
-            // A timed wait would wake the JDK's timer thread twice for each request.
-            return outcome(timeouts.limit(submissions.apply(value.bytes(), value.key())).get());
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof TimeoutException late) {
-                throw late;
-            }
-            throw e;
-        }
+        return outcome(submissions.apply(value.bytes(), value.key()).get(wait.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     private Placed submitAppend(PostedWrite.Append write)

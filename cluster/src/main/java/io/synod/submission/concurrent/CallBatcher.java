@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,8 @@ public final class CallBatcher<V> {
 
     private final Supplier<CompletableFuture<V>> question;
     private final Runnable flush;
-    private final Timeouts timeouts;
+    /** Ends a batch that takes too long. */
+    private final Consumer<CompletableFuture<?>> timeLimit;
     private final Executor otherThread;
     /** Whether a thread waits for the outcome of its {@link #call} before it calls again. */
     private final boolean callersWait;
@@ -79,16 +81,22 @@ public final class CallBatcher<V> {
     }
 
     CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, long batchMillisMax) {
-        this(question, flush, new Timeouts(TimeUnit.MILLISECONDS.toNanos(batchMillisMax)), true, Workers.BRIEF);
+        this(question, flush, limitOf(batchMillisMax), true, Workers.BRIEF);
     }
 
-    public CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush, Timeouts timeouts, boolean callersWait,
-            Executor otherThread) {
+    public CallBatcher(Supplier<CompletableFuture<V>> question, Runnable flush,
+            Consumer<CompletableFuture<?>> timeLimit, boolean callersWait, Executor otherThread) {
         this.callersWait = callersWait;
         this.flush = flush;
         this.question = question;
-        this.timeouts = timeouts;
+        this.timeLimit = timeLimit;
         this.otherThread = otherThread;
+    }
+
+    private static Consumer<CompletableFuture<?>> limitOf(long millis) {
+        return batch -> {
+            var unused = batch.orTimeout(millis, TimeUnit.MILLISECONDS);
+        };
     }
 
     /**
@@ -100,7 +108,7 @@ public final class CallBatcher<V> {
      */
     public static CallBatcher<Void> ofCommands(Runnable flush, long batchMillisMax) {
         return new CallBatcher<>(() -> CompletableFuture.completedFuture(null), flush,
-                new Timeouts(TimeUnit.MILLISECONDS.toNanos(batchMillisMax)), false, Thread::startVirtualThread);
+                limitOf(batchMillisMax), false, Thread::startVirtualThread);
     }
 
     /**
@@ -209,7 +217,8 @@ public final class CallBatcher<V> {
                 ask(own, batch);
             }
         } finally {
-            var unused = timeouts.limit(batch).whenComplete((none, late) -> {
+            timeLimit.accept(batch);
+            var unused = batch.whenComplete((none, late) -> {
                 // If another thread has ended the batch already, this code runs on the sender's stack, which must not
                 // grow with each batch.
                 if (!batch.isSent && isAnyWaiting()) {

@@ -141,8 +141,7 @@ class CallBatcherTests {
     @Test
     void aBatchThatAnotherThreadEndsAtOnceIsNotFollowedOnItsSendersStack() {
         Executor preempting = task -> CompletableFuture.runAsync(task, Thread.ofPlatform()::start).join();
-        CallBatcher<Integer> batcher = new CallBatcher<>(this::question, () -> {},
-                new Timeouts(TimeUnit.MINUTES.toNanos(1)), true, preempting);
+        CallBatcher<Integer> batcher = new CallBatcher<>(this::question, () -> {}, _ -> {}, true, preempting);
         CompletableFuture<Thread> sender = new CompletableFuture<>();
 
         batcher.call(ended -> {

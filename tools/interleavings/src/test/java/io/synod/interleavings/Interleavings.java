@@ -106,7 +106,7 @@ public final class Interleavings {
                 .addGuarantee(forClasses(name -> name.startsWith("io.synod.protocol.entry.ValueBlocks")).allMethods()
                         .ignore())
                 .addGuarantee(forClasses("io.synod.cluster.ClientNode").methods("newRandom").ignore())
-                .addGuarantee(forClasses("io.synod.submission.concurrent.Timeouts").methods("setTimer").ignore())
+                .addGuarantee(forClasses("java.util.concurrent.CompletableFuture").methods("orTimeout").ignore())
                 .addGuarantee(forClasses(PLAIN_COLLECTIONS::contains).methods(name -> !name.equals("forEach")).ignore())
                 .addGuarantee(forClasses(CONCURRENT_COLLECTIONS::contains).methods(name -> !name.equals("forEach"))
                         .treatAsAtomic())

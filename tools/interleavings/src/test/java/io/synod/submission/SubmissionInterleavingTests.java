@@ -15,13 +15,11 @@ import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.transport.Transport;
 import io.synod.submission.concurrent.ByteBudget;
 import io.synod.submission.concurrent.CallBatcher;
-import io.synod.submission.concurrent.Timeouts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -83,8 +81,7 @@ class SubmissionInterleavingTests {
 
     /** Returns a batcher without a timer, so a turn that misses its end holds up all later calls. */
     private static CallBatcher<Integer> batcher(Supplier<CompletableFuture<Integer>> question) {
-        Timeouts never = new Timeouts(TimeUnit.DAYS.toNanos(1));
-        return shared(new CallBatcher<>(question, () -> {}, never, true, task -> new Thread(task).start()));
+        return shared(new CallBatcher<>(question, () -> {}, _ -> {}, true, task -> new Thread(task).start()));
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.synod.learner.output.ReadIndex;
 import io.synod.role.Output;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.submission.concurrent.CallBatcher;
-import io.synod.submission.concurrent.Timeouts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +26,6 @@ public final class ReadIndexClient {
 
     private final Client client;
     private final EventLoop loop;
-    private final Timeouts timeouts = new Timeouts(TimeUnit.MILLISECONDS.toNanos(ATTEMPT_MILLIS));
     /** Holds the callers by the number of their question. Only the loop's thread uses it. */
     private final Map<Long, List<CompletableFuture<ReadIndex>>> waiting = new HashMap<>();
     private final CallBatcher<ReadIndex> shared = new CallBatcher<>(this::ask, () -> {});
@@ -62,7 +60,8 @@ public final class ReadIndexClient {
     }
 
     private CompletableFuture<ReadIndex> ask(int attempt, Consumer<ReadIndex> onLoop) {
-        CompletableFuture<ReadIndex> point = timeouts.limit(new CompletableFuture<>());
+        CompletableFuture<ReadIndex> point =
+                new CompletableFuture<ReadIndex>().orTimeout(ATTEMPT_MILLIS, TimeUnit.MILLISECONDS);
         // The code is attached before the question exists, or it might run on this thread.
         var unused = point.thenAccept(onLoop);
         boolean taken = loop.execute((nowNanos, effects) -> waiting
