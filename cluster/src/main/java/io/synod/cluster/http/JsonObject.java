@@ -82,12 +82,24 @@ public final class JsonObject {
         };
     }
 
-    /** Returns the JSON of an object whose members are texts, in the order of their names. */
-    public static String write(Map<String, String> members) {
+    /**
+     * Returns the JSON of an object, with its members in the order of their names.
+     *
+     * @throws IllegalArgumentException if a member is no String, Integer, Long or Boolean
+     */
+    public static String write(Map<String, ?> members) {
         StringWriter json = new StringWriter();
         try (JsonGenerator generator = JSON.createGenerator(ObjectWriteContext.empty(), json)) {
             generator.writeStartObject();
-            new TreeMap<>(members).forEach(generator::writeStringProperty);
+            new TreeMap<>(members).forEach((name, member) -> {
+                switch (member) {
+                    case String text -> generator.writeStringProperty(name, text);
+                    case Integer number -> generator.writeNumberProperty(name, number.intValue());
+                    case Long number -> generator.writeNumberProperty(name, number.longValue());
+                    case Boolean flag -> generator.writeBooleanProperty(name, flag);
+                    default -> throw new IllegalArgumentException(name + " is no text, whole number or boolean");
+                }
+            });
             generator.writeEndObject();
         }
         return json.toString();

@@ -56,21 +56,8 @@ public final class ConsumerMessages {
                 members.put("position", fault.position().toString());
             }
         }
-        return new Message(PATH + verb, jsonOf(members));
-    }
-
-    /** Only texts need escapes, and there is always one. Numbers and truth values are written before them. */
-    private static String jsonOf(Map<String, Object> members) {
-        Map<String, String> texts = new HashMap<>();
-        StringBuilder json = new StringBuilder("{");
-        members.forEach((member, value) -> {
-            if (!(value instanceof String text)) {
-                json.append('"').append(member).append("\":").append(value).append(',');
-            } else if (!text.isEmpty()) {
-                texts.put(member, text);
-            }
-        });
-        return json + JsonObject.write(texts).substring(1);
+        members.values().removeIf(""::equals);
+        return new Message(PATH + verb, JsonObject.write(members));
     }
 
     static ConsumerView parse(byte[] body) throws IOException {
