@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record PageRequest(ReadRequest read, boolean isNewestFirst, int limit, @Nullable LogEnd seen) {
 
     public static final int LIMIT_MAX = 100_000;
-    /** The calls for a request without {@code seen}, and with it. Versions up to 0.4.0 lack the second. */
+    /** The calls for a request without {@code seen}, and with it. */
     public static final String LINEARIZABLE_PATH = "/peer/values";
     public static final String LOCAL_PATH = "/peer/local-values";
 }

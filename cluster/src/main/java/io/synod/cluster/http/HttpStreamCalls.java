@@ -63,9 +63,6 @@ public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
     public EnvelopePage envelopes(LogId log, long first) throws IOException {
         ServiceCalls.Answer answer =
                 learner.call(ENVELOPES_PATH + "?log=" + log + "&from=" + first, null, ENVELOPES_MAX);
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-            throw new IOException("it is of a version before 0.5.0");
-        }
         if (answer.status() != HttpURLConnection.HTTP_OK) {
             throw new IOException(refusal(answer.status(), answer.body()));
         }
@@ -80,9 +77,6 @@ public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
     public KeyFindings findKeys(List<Digest> keys) throws IOException, InterruptedException {
         Endpoint.Reply answer = learner.send("POST", KEYS_PATH, Map.of("Content-Type", "application/octet-stream"),
                 Endpoint.Body.of(KeyFindings.question(keys)), KEYS_MAX);
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-            return KeyFindings.none(LogId.UNKNOWN, KeyFindings.State.NO_INDEX);
-        }
         if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED
                 || answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
             throw new DeniedException(refusal(answer.status(), answer.body()));
