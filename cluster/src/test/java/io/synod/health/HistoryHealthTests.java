@@ -75,7 +75,8 @@ class HistoryHealthTests {
         services.add(service(NodeType.LEARNER, 9, Map.of()));
         isHealthy(with(from(1)),
                 "1 of 1 (instances 1 to 100); not counted, for lack of a holding: learner-9");
-        assertThat(complaint(with(without("4")), Verdict.Level.WARN)).endsWith("waits for learner-9 to say what it holds.");
+        assertThat(complaint(with(without("4")), Verdict.Level.WARN))
+                .endsWith("waits for learner-9 to say what it holds.");
     }
 
     @Test

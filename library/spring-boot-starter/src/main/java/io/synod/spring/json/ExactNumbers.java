@@ -159,7 +159,8 @@ final class ExactNumbers extends SimpleModule {
                 String field = parser.currentName();
                 throw MismatchedInputException.from(parser, type, "reading a stored number"
                         + (field == null ? "" : " of the field " + CodecWarnings.shown(field)) + " as "
-                        + type.getSimpleName() + " would change it. " + (boxed == Number.class || boxed == JsonNode.class
+                        + type.getSimpleName() + " would change it. "
+                        + (boxed == Number.class || boxed == JsonNode.class
                                 ? "Enable Jackson's USE_BIG_DECIMAL_FOR_FLOATS"
                                 : "Use a type that holds it, such as BigDecimal")
                         + ", or convert it in an upcaster or a deserializer");
