@@ -21,6 +21,7 @@ open module synod.cluster {
     exports io.synod.cluster.property to synod.client, synod.embedded, synod.node, synod.spring.boot.starter,
             synod.storage;
     exports io.synod.connection to synod.client, synod.embedded, synod.node;
+    exports io.synod.consumer to synod.client, synod.spring.boot.starter;
     exports io.synod.file to synod.node, synod.storage;
     exports io.synod.health to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.read to synod.client, synod.embedded, synod.node, synod.storage;

@@ -21,7 +21,6 @@ open module synod.client {
     exports io.synod.internal to synod.embedded, synod.testing;
     exports io.synod.internal.append to synod.embedded;
     exports io.synod.internal.attach to synod.embedded, synod.spring.boot.starter;
-    exports io.synod.internal.consumer to synod.spring.boot.starter;
     exports io.synod.internal.read to synod.embedded;
     exports io.synod.internal.read.learner to synod.embedded;
     exports io.synod.internal.read.local to synod.embedded;

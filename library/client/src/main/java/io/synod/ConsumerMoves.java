@@ -1,6 +1,6 @@
 package io.synod;
 
-import io.synod.internal.consumer.LogCursor;
+import io.synod.consumer.LogCursor;
 import io.synod.internal.read.ClaimKeeper;
 import io.synod.internal.read.ClaimMachine;
 import io.synod.protocol.stream.StreamLimits;

@@ -1,6 +1,6 @@
 package io.synod;
 
-import io.synod.internal.consumer.ConsumerLoop;
+import io.synod.consumer.ConsumerLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

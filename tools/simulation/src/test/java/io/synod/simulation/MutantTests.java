@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.acceptor.AcceptorMutants;
 import io.synod.client.ClientMutants;
-import io.synod.internal.consumer.ConsumerMutants;
+import io.synod.consumer.ConsumerMutants;
 import io.synod.learner.LearnerMutants;
 import io.synod.proposer.ProposerMutants;
 import io.synod.runtime.NodeMutants;

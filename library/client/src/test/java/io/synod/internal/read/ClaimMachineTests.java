@@ -2,7 +2,7 @@ package io.synod.internal.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.internal.consumer.PacedCursor;
+import io.synod.consumer.PacedCursor;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.ConsumerView;
 import io.synod.protocol.LogId;

@@ -2,7 +2,7 @@ package io.synod.spring.container;
 
 import io.synod.ConsumerClaim;
 import io.synod.Position;
-import io.synod.internal.consumer.PacedCursor;
+import io.synod.consumer.PacedCursor;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.synod.spring.container;
 
 import io.synod.Position;
 import io.synod.SynodException;
-import io.synod.internal.consumer.ConsumerCursor;
+import io.synod.consumer.ConsumerCursor;
 import org.jspecify.annotations.Nullable;
 
 /** An endpoint's position during one claim. After any exception, {@link #load} comes next. For one thread. */

@@ -7,7 +7,7 @@ import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.StreamEntry;
 import io.synod.SynodException;
-import io.synod.internal.consumer.ConsumerLoop;
+import io.synod.consumer.ConsumerLoop;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.synod.spring.container;
 
 import io.synod.ConsumerClaim;
 import io.synod.LogConsumer;
-import io.synod.internal.consumer.ConsumerLoop;
+import io.synod.consumer.ConsumerLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

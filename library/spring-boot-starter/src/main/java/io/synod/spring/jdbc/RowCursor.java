@@ -6,7 +6,7 @@ import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.StreamEntry;
 import io.synod.SynodException;
-import io.synod.internal.consumer.ConsumerPace;
+import io.synod.consumer.ConsumerPace;
 import io.synod.spring.container.Cursor;
 import io.synod.spring.container.Positions;
 import io.synod.spring.container.Projection;

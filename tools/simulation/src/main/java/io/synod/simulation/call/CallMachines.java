@@ -1,7 +1,7 @@
 package io.synod.simulation.call;
 
-import io.synod.internal.consumer.ConsumerCursor;
-import io.synod.internal.consumer.LogCursor;
+import io.synod.consumer.ConsumerCursor;
+import io.synod.consumer.LogCursor;
 import io.synod.internal.remote.RemoteProducer;
 import io.synod.learner.relay.SessionReport;
 import io.synod.protocol.LogId;

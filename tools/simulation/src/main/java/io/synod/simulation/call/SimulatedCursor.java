@@ -1,7 +1,7 @@
 package io.synod.simulation.call;
 
 import io.synod.client.output.RefusalReason;
-import io.synod.internal.consumer.LogCursor;
+import io.synod.consumer.LogCursor;
 import io.synod.protocol.LogPosition;
 import io.synod.simulation.process.BlockingTask;
 import io.synod.submission.outcome.AppendOutcome;

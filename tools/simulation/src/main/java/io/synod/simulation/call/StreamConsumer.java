@@ -1,7 +1,7 @@
 package io.synod.simulation.call;
 
+import io.synod.consumer.ConsumerLoop;
 import io.synod.internal.Failure;
-import io.synod.internal.consumer.ConsumerLoop;
 import io.synod.internal.read.ReaderHealth;
 import io.synod.internal.read.learner.LearnerException;
 import io.synod.model.Selection;

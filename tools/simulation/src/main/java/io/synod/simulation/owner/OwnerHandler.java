@@ -1,6 +1,6 @@
 package io.synod.simulation.owner;
 
-import io.synod.internal.consumer.ConsumerLoop;
+import io.synod.consumer.ConsumerLoop;
 import io.synod.internal.read.ClaimMachine;
 import io.synod.internal.read.ConsumerReply;
 import io.synod.internal.read.learner.ConsumerAction;

@@ -1,4 +1,4 @@
-package io.synod.internal.consumer;
+package io.synod.consumer;
 
 import io.synod.protocol.stream.StreamLimits;
 import java.util.concurrent.TimeUnit;

@@ -1,4 +1,4 @@
-package io.synod.internal.consumer;
+package io.synod.consumer;
 
 import org.jspecify.annotations.Nullable;
 

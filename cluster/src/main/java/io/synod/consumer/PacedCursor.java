@@ -1,4 +1,4 @@
-package io.synod.internal.consumer;
+package io.synod.consumer;
 
 import io.synod.protocol.LogPosition;
 import io.synod.role.Deterministic;

@@ -1,5 +1,5 @@
 /** The loop of a consumer, which the library, the starter, the command line and the simulation share. */
 @NullMarked
-package io.synod.internal.consumer;
+package io.synod.consumer;
 
 import org.jspecify.annotations.NullMarked;

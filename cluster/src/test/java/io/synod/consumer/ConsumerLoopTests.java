@@ -1,13 +1,13 @@
-package io.synod.internal.consumer;
+package io.synod.consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.internal.consumer.LogCursor.Attempt;
-import io.synod.internal.consumer.LogCursor.ConditionFailed;
-import io.synod.internal.consumer.LogCursor.Elsewhere;
-import io.synod.internal.consumer.LogCursor.Unavailable;
-import io.synod.internal.consumer.PacedCursor.Timing;
+import io.synod.consumer.LogCursor.Attempt;
+import io.synod.consumer.LogCursor.ConditionFailed;
+import io.synod.consumer.LogCursor.Elsewhere;
+import io.synod.consumer.LogCursor.Unavailable;
+import io.synod.consumer.PacedCursor.Timing;
 import io.synod.protocol.LogPosition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

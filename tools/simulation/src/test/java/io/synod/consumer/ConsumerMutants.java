@@ -1,4 +1,4 @@
-package io.synod.internal.consumer;
+package io.synod.consumer;
 
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
