@@ -122,7 +122,7 @@ class Pipeline:
     async def _watch(self) -> None:
         # Ticks are counted, and not seconds, so that a blocked event loop does not look like a silent host.
         # The timeout grows after every second failure, so that a cluster that is merely slow gets its time. It grows
-        # after the first, because the next host may itself wait a second for the silent one (rule T12).
+        # after the first, because a next host of 0.7.0 may itself wait a second for the silent one.
         while True:
             await self._await_work()
             await asyncio.sleep(_TICK_SECONDS)
