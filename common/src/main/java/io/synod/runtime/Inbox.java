@@ -180,7 +180,7 @@ final class Inbox {
         counters.countRejected(RejectReason.SENDER_ID);
         for (Message message : messages) {
             if (message instanceof Challenge challenge) {
-                outbox.respond(from, challenge);
+                outbox.respond(from, reader.incarnation(), challenge);
             }
         }
         // Two strangers to each other must not answer each other's memberships for ever.
@@ -343,7 +343,7 @@ final class Inbox {
         if (from != null) {
             for (Message message : reader.messages()) {
                 if (message instanceof Challenge challenge) {
-                    outbox.respond(from, challenge);
+                    outbox.respond(from, reader.incarnation(), challenge);
                 }
             }
             if (senders < own) {
@@ -443,7 +443,7 @@ final class Inbox {
         boolean configured = !guard.isKnownByAddress();
         if (received != null && configured && peer != null) {
             // The response goes to the node's configured address, so an attacker gains nothing by forging a challenge.
-            outbox.respond(peer, received);
+            outbox.respond(peer, reader.incarnation(), received);
         }
         if (guard.mayChallenge(reader, nowNanos)) {
             Challenge challenge = new Challenge(guard.tokenFor(reader, source, nowNanos));
@@ -458,7 +458,7 @@ final class Inbox {
 
     private void act(Peer from, Message message, long nowNanos) {
         if (message instanceof Challenge challenge) {
-            outbox.respond(from, challenge);
+            outbox.respond(from, from.sender().incarnation(), challenge);
             deliverProbe(from, message, challenge.token(), nowNanos);
         } else if (message instanceof ChallengeResponse response) {
             links.onResponse(from, response, nowNanos);

@@ -197,15 +197,17 @@ public final class Outbox {
      * Responds to a peer's challenge. In case the response is lost, it is repeated in the next {@link #RESPONSES}
      * rounds that send anything to the peer. Without the repeats, one loss would make the peer drop all of this node's
      * datagrams until the next challenge.
+     *
+     * @param incarnation the peer's incarnation that has sent the challenge
      */
-    public void respond(Peer peer, Challenge challenge) {
+    public void respond(Peer peer, long incarnation, Challenge challenge) {
         ChallengeResponse response = new ChallengeResponse(challenge.token());
         peer.responsesLeft = 0;
         post(peer, response);
         peer.response = response;
         peer.responsesLeft = RESPONSES;
-        if (peer.link != null && !Challenge.isProbe(challenge.token())) {
-            peer.link.onChallenged();
+        if (!Challenge.isProbe(challenge.token())) {
+            peer.onChallengedBy(incarnation);
         }
     }
 

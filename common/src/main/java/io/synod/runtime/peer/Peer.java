@@ -34,6 +34,9 @@ public final class Peer {
      */
     private long incarnation;
 
+    /** The incarnation whose challenge was answered last, and which may so have heard this node; 0 for none. */
+    private long challenger;
+
     private Sender sender;
 
     /** The peer's identity as bytes. The seal (authentication tag) of each datagram to the peer covers these bytes. */
@@ -181,6 +184,20 @@ public final class Peer {
     /** Returns the peer's id together with its current incarnation. */
     public Sender sender() {
         return sender;
+    }
+
+    /**
+     * Prepares the link for an incarnation that is about to hear this node, perhaps before this node hears that
+     * incarnation. It must not get a message that a former one may have taken: it could refuse a Submit that the former
+     * one has proposed, and the client would take its values for not submitted.
+     */
+    void onChallengedBy(long newChallenger) {
+        if (link != null && challenger != 0 && challenger != newChallenger) {
+            link.giveUp();
+        } else if (link != null) {
+            link.onChallenged();
+        }
+        challenger = newChallenger;
     }
 
     /** Drops all messages that are on their way to or from the peer over the link. */
