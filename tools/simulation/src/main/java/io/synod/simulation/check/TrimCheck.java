@@ -30,7 +30,7 @@ public final class TrimCheck {
      *
      * @param learners the learners that are configured
      * @param quorum at how many of them an instance must be durable before it is trimmed
-     * @param min at how many where the acceptor is nearly full; 0 for the default of learners that all have disks
+     * @param min at how many where the acceptor is nearly full; 0 for the default, which follows the number of disks
      * @param leaseNanos how long it waits for a silent learner at least
      * @param instancesMax how many instances it stores
      * @param bytesMax how many bytes
@@ -173,17 +173,19 @@ public final class TrimCheck {
         int heard = 0;
         int durable = 0;
         int waitedFor = 0;
+        int disks = 0;
         for (int learner = 0; learner < learners.end(); learner++) {
             if (!learners.contains(learner)) {
                 continue;
             }
             Report report = reports[learner];
             heard += nowNanos - seenNanos[learner] < limits.leaseNanos() ? 1 : 0;
+            disks += report != null && report.storageId().isInMemory() ? 0 : 1;
             waitedFor += excluded[learner] ? 0 : 1;
             durable += !excluded[learner] && report != null && report.held() >= point ? 1 : 0;
         }
         boolean nearlyFull = highest - trimPoint > limits.instancesMax() * 0.75 || bytes > limits.bytesMax() * 0.75;
-        int min = limits.min() > 0 ? limits.min() : learners.count() >= 3 && quorum >= 2 ? 2 : 1;
+        int min = limits.min() > 0 ? limits.min() : disks >= 3 && quorum >= 2 ? 2 : 1;
         int needed = nearlyFull ? min : Math.max(min, point <= lastOfFormer ? Math.min(quorum, heard) : quorum);
         if (durable < Math.max(1, Math.min(needed, waitedFor))) {
             throw RunFailure.safety("S9",
