@@ -243,7 +243,9 @@ class ValueReadsTests {
             unformed.nameLog(new LogId(0xdef));
             unformed.append(Deliveries.of(1, 1, "of another log"));
         });
-        early.perform(get("/api/values?log=0000000000000abc&wait=20000")).andExpect(status().isConflict());
+        // A learner has no read index before it knows its log.
+        early.perform(get("/api/values?log=0000000000000abc&wait=20000&linearizable=false"))
+                .andExpect(status().isConflict());
         formed.join();
         readers.close();
     }

@@ -241,7 +241,9 @@ class UrlConfigurationTests {
 
     @Test
     void healthNamesARefusalAndNothingShowsTheToken() {
-        runner.withPropertyValues("synod.url=" + url(SECRET)).run(context -> {
+        ApplicationContextRunner named =
+                runner.withPropertyValues("synod.locks.name=locks", "synod.metadata-store.name=metadata");
+        named.withPropertyValues("synod.url=" + url(SECRET)).run(context -> {
             await().atMost(SOON).untilAsserted(
                     () -> assertThat(health(context).toString()).contains("DOWN", "401").doesNotContain(SECRET));
             for (String bean : context.getBeanDefinitionNames()) {

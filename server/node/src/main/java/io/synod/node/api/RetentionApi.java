@@ -47,7 +47,7 @@ public final class RetentionApi {
     private static final Content STATUS = json(RetentionStatus.class,
             "{'logId':'0a0b0c0d0e0f1011','limits':'age=30d,bytes=unlimited,instances=unlimited','chosen':'age=30d',"
                     + "'learnerLimits':'age=30d,bytes=unlimited,instances=unlimited','inLog':true,"
-                    + "'ordered':'','firstInstance':1}");
+                    + "'ordered':'','firstInstance':1,'retainedBytes':52000}");
 
     static final Call GET = new Call("GET", "/api/retention", "readRetentionPolicy",
             "Show how much of the log the cluster keeps")
