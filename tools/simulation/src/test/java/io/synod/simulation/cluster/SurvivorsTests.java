@@ -24,6 +24,8 @@ class SurvivorsTests {
 
     private static final ClusterLayout LAYOUT = new ClusterLayout(3, 2, 2, false);
     private static final long SECOND = 1_000 * MILLIS;
+    /** A challenge has come back after two latencies of 200 µs, and nothing that follows it has. */
+    private static final long CHALLENGE_HEARD_NANOS = 550_000;
 
     private static DirectedRun start(int level, Roles roles) {
         DirectedRun run = new DirectedRun(CalmOptions.ofLevel(LAYOUT, level), roles);
@@ -48,6 +50,7 @@ class SurvivorsTests {
         }
         assertThat(writes(run)).isTrue();
         Host former = run.cluster.leader();
+        long wakeNanos = run.nowNanos() + 20 * SECOND;
         run.pause(former, 20 * SECOND);
         run.cluster.submit(1);
         run.run(100 * MILLIS);
@@ -55,7 +58,11 @@ class SurvivorsTests {
         run.cluster.recover(List.of(former));
         run.run(5 * SECOND);
         assertThat(writes(run)).isTrue();
-        run.run(15 * SECOND);
+        // The leader hears only the challenges of the restarted acceptors. So it repeats its accept, and does not learn
+        // of the new log.
+        run.run(wakeNanos - run.nowNanos() + CHALLENGE_HEARD_NANOS);
+        run.cut(run.without(List.of(former)), List.of(former), 2 * SECOND);
+        run.run(4 * SECOND);
         return run;
     }
 
