@@ -6,6 +6,7 @@ import io.synod.Command;
 import io.synod.ConflictException;
 import io.synod.Log;
 import io.synod.LogGoneException;
+import io.synod.LogStream;
 import io.synod.Position;
 import io.synod.Query;
 import io.synod.RefusedException;
@@ -282,10 +283,12 @@ final class PowerCutLoad implements AutoCloseable {
 
     /** A learner that has just started may cut its log between two pages of a read. It does not cut twice so soon. */
     private static io.synod.History<String> readWhole(Log<String> through, String stream) {
+        LogStream<String> selected = stream.endsWith("*")
+                ? through.streamsWithPrefix(stream.substring(0, stream.length() - 1)) : through.stream(stream);
         try {
-            return through.stream(stream).readRetained();
+            return selected.readRetained();
         } catch (LogGoneException _) {
-            return through.stream(stream).readRetained();
+            return selected.readRetained();
         }
     }
 
