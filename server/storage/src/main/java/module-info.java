@@ -3,6 +3,8 @@
 open module synod.storage {
     requires synod.cluster;
     requires synod.common;
+    // This module has the option for direct I/O.
+    requires jdk.unsupported;
     // RocksDB's jar has no name of its own, so Java derives this name from the name of the file.
     requires rocksdbjni;
     requires static com.google.errorprone.annotations;

@@ -11,6 +11,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -207,6 +208,23 @@ public final class StoreFiles {
     /** As {@link #sync(FileChannel)}, without the file's times, for which the sync would wait for the journal. */
     public static void syncData(FileChannel file) throws IOException {
         file.force(false);
+    }
+
+    /**
+     * Opens an existing file for direct I/O, in which each write is durable on return. Positions, lengths and buffers
+     * must be aligned to the file system's blocks.
+     *
+     * @throws IOException if the file cannot be opened, or if the file system or the runtime has no direct I/O
+     */
+    public static FileChannel openDirect(Path file) throws IOException {
+        try {
+            // The option is supported API, but javac warns of each mention of it, and that cannot be suppressed.
+            Object direct = Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
+            return FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DSYNC,
+                    (OpenOption) direct);
+        } catch (ReflectiveOperationException | UnsupportedOperationException e) {
+            throw new IOException(file + " cannot be opened for direct I/O: " + e, e);
+        }
     }
 
     /**

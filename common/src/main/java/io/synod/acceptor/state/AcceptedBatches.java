@@ -99,9 +99,7 @@ public final class AcceptedBatches {
         return pages.stored();
     }
 
-    /**
-     * How many bytes the stored instances take, including {@link AcceptedPages#INSTANCE_OVERHEAD_BYTES} per instance.
-     */
+    /** The sum of the {@linkplain AcceptedPages#cost costs} of the stored instances. */
     public long bytes() {
         return pages.bytes();
     }
@@ -148,11 +146,12 @@ public final class AcceptedBatches {
      */
     public boolean hasRoom(long instance, int batchBytes) {
         boolean isNew = instance > highest;
-        if (isNew && (diskNearlyFull || instance - base() > instancesMax) || (memory != null && !memory.hasRoom())) {
+        if (isNew && (isDiskNearlyFull() || instance - base() > instancesMax)
+                || (memory != null && !memory.hasRoom())) {
             return false;
         }
-        long cost = batchBytes + (long) AcceptedPages.INSTANCE_OVERHEAD_BYTES;
-        long replaced = has(instance) ? pages.batchBytes(instance) + (long) AcceptedPages.INSTANCE_OVERHEAD_BYTES : 0;
+        long cost = pages.cost(batchBytes);
+        long replaced = has(instance) ? pages.cost(pages.batchBytes(instance)) : 0;
         return pages.bytes() + cost - replaced <= (isNew ? bytesMax : bytesMax + bytesMax / 4);
     }
 
@@ -175,8 +174,9 @@ public final class AcceptedBatches {
         diskLow = low;
     }
 
+    /** Returns whether the disk is nearly full by its free bytes, or because the store has found no more room. */
     public boolean isDiskNearlyFull() {
-        return diskNearlyFull;
+        return diskNearlyFull || (memory != null && memory.isStoreFull());
     }
 
     /**
@@ -185,7 +185,7 @@ public final class AcceptedBatches {
      */
     public double used() {
         double used = Math.max((double) (highest - base()) / instancesMax, (double) pages.bytes() / bytesMax);
-        return diskNearlyFull ? Math.max(1, used) : used;
+        return isDiskNearlyFull() ? Math.max(1, used) : used;
     }
 
     /**
@@ -206,7 +206,7 @@ public final class AcceptedBatches {
      * space or nearly full, the result is the highest accepted instance.
      */
     public long halfFullPoint() {
-        if (diskNearlyFull || diskLow) {
+        if (isDiskNearlyFull() || diskLow) {
             return highest;
         }
         long point = Math.max(highest - instancesMax / 2, base());

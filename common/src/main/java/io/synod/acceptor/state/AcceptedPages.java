@@ -32,6 +32,7 @@ public final class AcceptedPages {
         private long bytes;
     }
 
+    private final int blockBytes;
     private final TreeMap<Long, Page> pages = new TreeMap<>();
     /** The page that was looked up last. The next look-up is usually for the same page. */
     private @Nullable Page recent;
@@ -39,6 +40,21 @@ public final class AcceptedPages {
     private long highest;
     private int stored;
     private long bytes;
+
+    /** Creates the pages of an acceptor whose store adds no padding. */
+    public AcceptedPages() {
+        this(1);
+    }
+
+    /** @param blockBytes the store may pad each instance to a multiple of this power of two */
+    public AcceptedPages(int blockBytes) {
+        this.blockBytes = blockBytes;
+    }
+
+    /** Returns how many bytes an instance counts towards the acceptor's limit, with overhead and padding. */
+    public long cost(int batchBytes) {
+        return (batchBytes + (long) INSTANCE_OVERHEAD_BYTES + blockBytes - 1) & -blockBytes;
+    }
 
     /** Adds a batch that is only in the store. The instance must not have a batch yet. */
     public void add(long instance, int batchBytes) {
@@ -59,7 +75,7 @@ public final class AcceptedPages {
 
     private void set(Page page, long instance, int batchBytes) {
         clear(page, slot(instance));
-        long cost = batchBytes + (long) INSTANCE_OVERHEAD_BYTES;
+        long cost = cost(batchBytes);
         page.sizes[slot(instance)] = batchBytes + 1;
         page.stored++;
         page.bytes += cost;
@@ -70,7 +86,7 @@ public final class AcceptedPages {
 
     private void clear(Page page, int slot) {
         if (page.sizes[slot] > 0) {
-            long cost = page.sizes[slot] - 1 + (long) INSTANCE_OVERHEAD_BYTES;
+            long cost = cost(page.sizes[slot] - 1);
             page.sizes[slot] = 0;
             page.stored--;
             page.bytes -= cost;
@@ -156,7 +172,7 @@ public final class AcceptedPages {
             }
             int slot = 0;
             for (; left > bytesMax; slot++) {
-                left -= page.sizes[slot] == 0 ? 0 : page.sizes[slot] - 1 + INSTANCE_OVERHEAD_BYTES;
+                left -= page.sizes[slot] == 0 ? 0 : cost(page.sizes[slot] - 1);
             }
             return (entry.getKey() << PAGE_BITS) + slot - 1;
         }
@@ -173,7 +189,7 @@ public final class AcceptedPages {
         return stored;
     }
 
-    /** How many bytes the stored instances take, including {@link #INSTANCE_OVERHEAD_BYTES} per instance. */
+    /** The sum of the {@linkplain #cost costs} of the stored instances. */
     long bytes() {
         return bytes;
     }

@@ -85,6 +85,10 @@ final class BatchMemory {
         return bytes <= bytesMax + WAITING_BYTES_MAX;
     }
 
+    boolean isStoreFull() {
+        return store.isFull();
+    }
+
     /** Frees the memory of the batches up to and including instance {@code to}. */
     void trim(long to) {
         readLast.clear();
@@ -120,7 +124,7 @@ final class BatchMemory {
     private void readFrom(long instance) {
         readLast.clear();
         for (AcceptedEntry entry : store.read(instance, READ_BYTES)) {
-            roundBytesLeft -= entry.value().length() + AcceptedPages.INSTANCE_OVERHEAD_BYTES;
+            roundBytesLeft -= pages.cost(entry.value().length());
             if (pages.inMemory(entry.instance()) == null) {
                 readLast.put(entry.instance(), AcceptedBatches.accepted(entry));
             }

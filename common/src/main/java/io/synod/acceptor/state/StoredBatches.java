@@ -21,12 +21,17 @@ public interface StoredBatches {
      */
     long durable();
 
+    /** Returns whether the store could not set more room aside, so that it takes only a few more writes. */
+    default boolean isFull() {
+        return false;
+    }
+
     /**
      * Reads accepted batches from the store.
      *
      * @param first the instance to begin with
-     * @param bytesMax reading ends once the batches total this many bytes; the first batch is returned whatever its
-     *     size
+     * @param bytesMax reading ends once the batches, with the store's padding, total this many bytes; the first batch
+     *     is returned whatever its size
      * @return the stored batches, by rising instance
      * @throws UnreadableBatchException if a batch cannot be read
      */

@@ -18,8 +18,8 @@ public final class StartCheck {
     /** The next start would refuse the store. The message names the file and the way out. */
     public static final class DamageException extends IOException {
 
-        private DamageException(RocksEngine engine, String damage) {
-            super(damage + StoreDirectory.wayBack(engine.identity()));
+        public DamageException(StoreIdentity store, String damage) {
+            super(damage + StoreDirectory.wayBack(store));
         }
     }
 
@@ -34,7 +34,7 @@ public final class StartCheck {
         try {
             return rewriteManifestIfDamaged(engine);
         } catch (IOException e) {
-            throw new DamageException(engine, damageIn(e));
+            throw new DamageException(engine.identity(), damageIn(e));
         }
     }
 
@@ -90,7 +90,7 @@ public final class StartCheck {
     public static void requireSstFiles(RocksEngine engine, int family) throws IOException, RocksDBException {
         String damage = MendableEngine.damageOf(engine, family);
         if (!damage.isEmpty()) {
-            throw new DamageException(engine, damage);
+            throw new DamageException(engine.identity(), damage);
         }
     }
 
@@ -104,22 +104,26 @@ public final class StartCheck {
             try {
                 engine.purge().retireLogs();
             } catch (IOException | RocksDBException e) {
-                throw new DamageException(engine, damage + ", and the flush has failed: " + e.getMessage());
+                throw new DamageException(engine.identity(), damage + ", and the flush has failed: " + e.getMessage());
             }
             damage = damageOfLogs(engine);
         }
         if (!damage.isEmpty()) {
-            throw new DamageException(engine, damage);
+            throw new DamageException(engine.identity(), damage);
         }
         Path identity = engine.directory().resolveSibling(StoreDirectory.IDENTITY);
-        if (Files.notExists(identity)
-                || !StoreFiles.read(identity).lines().toList().equals(engine.identity().toLines())) {
-            rewrite(identity, engine.identity().toLines());
-        }
+        repairIdentity(identity, engine.identity());
         Path reached = identity.resolveSibling("reached");
         String number = Files.notExists(reached) ? "0" : StoreFiles.read(reached).strip();
         if (!number.matches("\\d{1,18}") || Long.parseLong(number) > engine.lastCommit() + 1) {
             rewrite(reached, List.of(Long.toString(engine.lastCommit())));
+        }
+    }
+
+    /** Writes the file of a store's identity anew if it is missing or has changed. */
+    public static void repairIdentity(Path file, StoreIdentity identity) throws IOException {
+        if (Files.notExists(file) || !StoreFiles.read(file).lines().toList().equals(identity.toLines())) {
+            rewrite(file, identity.toLines());
         }
     }
 

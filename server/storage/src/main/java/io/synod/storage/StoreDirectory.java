@@ -3,6 +3,7 @@ package io.synod.storage;
 import io.synod.backup.BackupLayout;
 import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
+import io.synod.protocol.RoleType;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *   disk-probe                is written and synced each second, and never read ({@link DiskProbe})
  *   store/                    appears whole or not at all
  *     identity.properties     the store's owner ({@link StoreIdentity})
- *     engine/                 the engine's files
+ *     wal/                    an acceptor's write-ahead log; {@code wal.forming} while an old store is converted
+ *     engine/                 the files of RocksDB, which the entries below concern
  *     sorted.forming          a file that is written to become an engine file ({@link SortedFiles})
  *     patch.forming             likewise, for records that an erasure replaces ({@link FilePurge})
  *     synced                  the last commit that was synced ({@link SyncedMark})
@@ -67,6 +69,7 @@ public final class StoreDirectory implements AutoCloseable {
     /** The name of the file in which a learner keeps the first instance of each stream. */
     public static final String ORIGINS = "stream-origins";
 
+    private static final String WAL = "wal";
     /** The lock lies behind the holder's name, because Windows lets no other process read locked bytes. */
     private static final int NAME_BYTES_MAX = 64;
     private static final Logger logger = Logger.of(StoreDirectory.class);
@@ -102,7 +105,7 @@ public final class StoreDirectory implements AutoCloseable {
             guard(path, guardFile, property(fresh));
             lockFile = openToLock(path.resolve("lock"));
             lock(path, lockFile, property(fresh));
-            if (StoreFiles.isOfTheSystem(path)) {
+            if (fresh.role() != RoleType.ACCEPTOR && StoreFiles.isOfTheSystem(path)) {
                 NativeCode.load(path);
             }
             preparation.run();
@@ -114,13 +117,27 @@ public final class StoreDirectory implements AutoCloseable {
         } catch (IOException e) {
             close(lockFile);
             close(guardFile);
-            throw new StoreUnusableException("the store in " + path + " cannot be used: " + e + "; "
-                    + property(fresh) + " names the directory", e);
+            throw unusable(path, fresh, e);
         } catch (RuntimeException | Error e) {
             close(lockFile);
             close(guardFile);
             throw e;
         }
+    }
+
+    /** Returns the exception for an error of the host, which says nothing about the store. */
+    public StoreUnusableException unusable(IOException cause) {
+        return unusable(path, identity, cause);
+    }
+
+    private static StoreUnusableException unusable(Path path, StoreIdentity identity, IOException cause) {
+        return new StoreUnusableException("the store in " + path + " cannot be used: " + cause + "; "
+                + property(identity) + " names the directory", cause);
+    }
+
+    /** Loads RocksDB, for which an acceptor has no use but to read a store of an earlier format. */
+    public void loadNativeCode() throws IOException {
+        NativeCode.load(path);
     }
 
     private static FileChannel openToLock(Path file) throws IOException {
@@ -182,13 +199,17 @@ public final class StoreDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw new StoreUnusableException("the store in " + path + " cannot be used: " + e.getMessage()
                     + "; unless a later version wrote that file, the store is damaged" + wayBack(fresh),
-                    StoreIdentity.isOfLaterFormat(store.resolve(IDENTITY)) ? null : e.getMessage(), e);
+                    fresh.formatsAheadIn(store.resolve(IDENTITY)) > 0 ? null : e.getMessage(), e);
         }
+    }
+
+    public boolean isOfEarlierFormat() throws IOException {
+        return identity.formatsAheadIn(file(IDENTITY)) < 0;
     }
 
     /** Raises the store's format before this version writes, so that an earlier version refuses the store. */
     public void useFormat() throws IOException {
-        if (StoreIdentity.isOfEarlierFormat(file(IDENTITY))) {
+        if (isOfEarlierFormat()) {
             StoreFiles.write(file(IDENTITY), identity.toLines());
         }
     }
@@ -198,7 +219,7 @@ public final class StoreDirectory implements AutoCloseable {
         // No role has voted with a store that an earlier start did not finish creating.
         StoreFiles.deleteTree(forming);
         StoreFiles.createUnsyncedDirectory(forming);
-        maker.make(forming.resolve("engine"), fresh);
+        maker.make(forming.resolve(fresh.role() == RoleType.ACCEPTOR ? WAL : "engine"), fresh);
         StoreFiles.write(forming.resolve(IDENTITY), fresh.toLines());
         StoreFiles.move(forming, store);
         // Whoever has made the directory may not have synced its name.
@@ -211,7 +232,7 @@ public final class StoreDirectory implements AutoCloseable {
                     + identity.owner() + "; this is " + fresh.owner() + ": set another directory. If the store has "
                     + "always been this node's, " + file(IDENTITY) + " is damaged" + wayBack(fresh));
         }
-        if (!Files.isDirectory(engine())) {
+        if (identity.role() != RoleType.ACCEPTOR && !Files.isDirectory(engine())) {
             throw damaged(engine() + " is missing", null);
         }
         if (!Files.notExists(file("damaged"))) {
@@ -264,6 +285,11 @@ public final class StoreDirectory implements AutoCloseable {
         return file("engine");
     }
 
+    /** Returns the directory of an acceptor's write-ahead log. */
+    public Path wal() {
+        return file(WAL);
+    }
+
     /** Copies the store's identity and its notes, but no file that tracks commits. */
     public void copyNotesTo(Path target) throws IOException {
         for (String name : List.of(IDENTITY, "erasures", "unreadable", "doubted", "retention", ORIGINS)) {
@@ -286,20 +312,25 @@ public final class StoreDirectory implements AutoCloseable {
      * @return a commit before which all commits were durable: the last that was begun, or the next that could have been
      */
     public long reached(CommitMarks marks) throws IOException {
-        Path file = file("reached");
-        long before = 0;
-        if (!Files.notExists(file)) {
-            try {
-                before = Long.parseLong(StoreFiles.read(file).strip());
-            } catch (NumberFormatException e) {
-                throw damaged(file + " cannot be read", e);
-            }
-        }
-        long now = Math.max(before, shownByMarks(marks));
-        if (now > before) {
-            StoreFiles.write(file, List.of(Long.toString(now)));
+        long now = findReached(marks);
+        if (now > recordedReach()) {
+            StoreFiles.write(file("reached"), List.of(Long.toString(now)));
         }
         return now;
+    }
+
+    /** Returns what {@link #reached} does, for an engine whose files nobody changes, and records nothing. */
+    public long findReached(CommitMarks marks) throws IOException {
+        return Math.max(recordedReach(), shownByMarks(marks));
+    }
+
+    private long recordedReach() throws IOException {
+        Path file = file("reached");
+        try {
+            return Files.notExists(file) ? 0 : Long.parseLong(StoreFiles.read(file).strip());
+        } catch (NumberFormatException e) {
+            throw damaged(file + " cannot be read", e);
+        }
     }
 
     private long shownByMarks(CommitMarks marks) throws IOException {

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 public record StoreIdentity(String cluster, RoleType role, int id, StorageId storageId, CommitTag tag) {
 
     /**
-     * The format of the whole store, including its records. Format 2 adds the watermark and the memberships to an
-     * acceptor's records, and names to checkpoints. A store of format 1 lacks these and is otherwise the same.
+     * The formats of whole stores, including their records. Format 2 adds the watermark and the memberships to an
+     * acceptor's records, and names to checkpoints. In format 3, an acceptor has a write-ahead log in place of RocksDB.
      */
-    private static final String FORMAT = "2";
+    private static final int ACCEPTOR_FORMAT = 3;
+    private static final int LEARNER_FORMAT = 2;
 
-    private static final String FIRST_FORMAT = "1";
     private static final int HEX = 16;
 
     /**
@@ -47,10 +47,14 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
         return List.of(
                 "# The store of " + name(role) + " " + id
                         + ". It is bound to what stands here; to change it is to damage the store.",
-                "format=" + FORMAT, "cluster=" + escaped(cluster), name(role) + "=" + id,
+                "format=" + formatOf(role), "cluster=" + escaped(cluster), name(role) + "=" + id,
                 "storage.generation=" + storageId.generation(),
                 "storage.random=" + Long.toHexString(storageId.random()),
                 "tag.high=" + Long.toHexString(tag.high()), "tag.low=" + Long.toHexString(tag.low()));
+    }
+
+    private static int formatOf(RoleType role) {
+        return role == RoleType.ACCEPTOR ? ACCEPTOR_FORMAT : LEARNER_FORMAT;
     }
 
     /** Returns the store's owner, in words. */
@@ -91,14 +95,14 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
         Properties properties = new Properties();
         try {
             properties.load(new StringReader(text));
-            String format = required(properties, "format");
-            if (!format.equals(FORMAT) && !format.equals(FIRST_FORMAT)) {
-                throw new IOException("its format is " + format + ", and this version of Synod reads up to " + FORMAT
-                        + ": start the version that wrote it, or a later one");
+            int format = Integer.parseInt(required(properties, "format"));
+            RoleType role = role(properties);
+            if (format < 1 || format > formatOf(role)) {
+                throw new IOException("its format is " + format + ", and this version of Synod reads up to "
+                        + formatOf(role) + ": start the version that wrote it, or a later one");
             }
             StorageId storageId = new StorageId(Long.parseLong(required(properties, "storage.generation")),
                     number(properties, "storage.random"));
-            RoleType role = role(properties);
             return new StoreIdentity(required(properties, "cluster"), role,
                     Integer.parseInt(required(properties, name(role))), storageId,
                     new CommitTag(number(properties, "tag.high"), number(properties, "tag.low")));
@@ -107,14 +111,11 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
         }
     }
 
-    /** Returns whether a file that {@link #read} takes is of an earlier format. */
-    static boolean isOfEarlierFormat(Path file) throws IOException {
-        return StoreFiles.read(file).lines().anyMatch(("format=" + FIRST_FORMAT)::equals);
-    }
-
-    static boolean isOfLaterFormat(Path file) throws IOException {
-        return StoreFiles.read(file).lines().anyMatch(line -> line.matches("format=\\d{1,9}")
-                && Integer.parseInt(line.substring("format=".length())) > Integer.parseInt(FORMAT));
+    /** Returns the format that a file names less the present format of this role; 0 if the file names none. */
+    int formatsAheadIn(Path file) throws IOException {
+        return StoreFiles.read(file).lines().filter(line -> line.matches("format=\\d{1,9}"))
+                .mapToInt(line -> Integer.parseInt(line.substring("format=".length())) - formatOf(role)).findFirst()
+                .orElse(0);
     }
 
     private static RoleType role(Properties properties) throws IOException {

@@ -20,7 +20,7 @@ public final class Purges implements OutputSink {
     /** Purges a store, as {@link io.synod.node.acceptor.storage.AcceptorStore#purge} does. */
     @FunctionalInterface
     public interface Store {
-        void purge(long trimPoint) throws IOException, InterruptedException;
+        void purge() throws IOException, InterruptedException;
     }
 
     private static final Duration MAILBOX_POLL = Duration.ofMillis(50);
@@ -74,7 +74,7 @@ public final class Purges implements OutputSink {
 
     private boolean purge(long trimPoint) throws InterruptedException {
         try {
-            store.purge(trimPoint);
+            store.purge();
             isFailing.set(false);
             log.info("The acceptor's store holds nothing of the instances up to {} any more", trimPoint);
             return true;

@@ -18,17 +18,16 @@ public interface AcceptorStore extends StorageEngine, AutoCloseable {
     AcceptorRecovery recover();
 
     /**
-     * Removes every trace of the batches at or below a trim point from the store's files, also of those that were
-     * replaced or trimmed before a crash (rule E5). One thread calls this, which is not the loop's, and commits go on
-     * meanwhile. The call ends before {@link #close}.
+     * Removes every trace of the durably trimmed batches from the store's files, also of those that were replaced or
+     * trimmed before a crash (rule E5). One thread calls this, which is not the loop's, and commits go on meanwhile.
+     * The call ends before {@link #close}.
      *
-     * @param trimPoint a trim point that is durable
      * @throws IOException if a file may still hold such a batch; a later call tries again
      */
-    void purge(long trimPoint) throws IOException, InterruptedException;
+    void purge() throws IOException, InterruptedException;
 
     /**
-     * Reads all files that the next start needs, and repairs those whose contents are in memory. Commits go on.
+     * Reads all files that the next start needs, and replaces those whose damage is in dead bytes. Commits go on.
      *
      * @throws io.synod.storage.StartCheck.DamageException if a file stays damaged
      */

@@ -4,13 +4,17 @@ import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
+import io.synod.node.acceptor.wal.AcceptorTable;
+import io.synod.node.acceptor.wal.DamagedLogException;
+import io.synod.node.acceptor.wal.SegmentSizes;
+import io.synod.node.acceptor.wal.WriteAheadLog;
+import io.synod.node.oldstore.OldAcceptorStore;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.role.Write;
 import io.synod.runtime.storage.CommitReports;
 import io.synod.runtime.storage.StorageState;
-import io.synod.storage.CommitMarks;
-import io.synod.storage.ResourceExhaustedException;
+import io.synod.storage.StartCheck;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreOpening;
@@ -25,29 +29,22 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores an acceptor's state in a directory, with one sync for each group of writes. While the disk is slow, the
+ * Stores an acceptor's state in a directory, with one commit for each group of writes. While the disk is slow, the
  * store's own thread commits: the loop continues, and the writes that arrive before the report form the next group.
  * While the disk is quick, the loop commits, unless its proposer leads: two thread switches cost more time than the
  * loop would gain.
  *
- * <p>After a failed commit the store commits nothing more, and no later process opens it (rule S2), because the file
- * contents that the system shows may not be on the disk. A store that failed on a full disk or on too many open
- * files may be opened again, since both are found before anything is synced.
+ * <p>After a failed commit the store commits nothing more (rule S2). The next process may open it again (rule A5).
  *
  * <p>One thread calls {@link #recover} and {@link #close}, the loop's thread calls {@link #commit}, and any thread may
  * call {@link #state}, {@link #scrub} and {@link #purge}.
  */
 public final class DurableAcceptorStore implements AcceptorStore {
-
-    /** Opens an engine. Tests substitute their own engine. */
-    @FunctionalInterface
-    interface TableOpener {
-        AcceptorTable open(Path directory, StoreIdentity identity) throws IOException;
-    }
 
     private record Group(long number, List<Write> writes) {}
 
@@ -57,17 +54,10 @@ public final class DurableAcceptorStore implements AcceptorStore {
     private static final long CLOSE_SECONDS_MAX = 10;
     /** The loop may leave the network alone for this long, because the socket buffers the arriving datagrams. */
     private static final long QUICK_NANOS_MAX = 2_000_000;
-    /**
-     * All acceptors trim at the same moment, and freeing the space slows an acceptor's syncs. So they take turns of
-     * this length by their ids. If the ids are consecutive, a quorum stays quick.
-     */
-    static final long RECLAIM_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(60);
-    /** More turns would delay the last acceptor's flush until its memtable is full under a heavy load. */
-    private static final int RECLAIM_TURNS = 3;
 
     private final Path path;
     private final StoreIdentity fresh;
-    private final TableOpener opener;
+    private final UnaryOperator<AcceptorTable> decorator;
     private final int proposerHere;
     private final LongSupplier nanoClock;
     /** At most one commit is in flight; the queue's other place is for {@link #END}. */
@@ -76,6 +66,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
     private @Nullable StoreDirectory directory;
     private @Nullable AcceptorTable table;
     private @Nullable AcceptorRecords records;
+    private @Nullable TableMaintenance maintenance;
     private volatile @Nullable CommitReports reports;
     private long lastCommitNanos;
     private volatile boolean failed;
@@ -83,8 +74,8 @@ public final class DurableAcceptorStore implements AcceptorStore {
     private @Nullable Group left;
     /** The loop's thread holds this lock while it commits. */
     private final ReentrantLock inUse = new ReentrantLock();
-    private boolean closed;
-    /** A purge or a scrub holds this lock, so that the engine is not closed under it. */
+    private volatile boolean closed;
+    /** A purge or a scrub holds this lock, so that the table is not closed under it. */
     private final ReentrantLock purging = new ReentrantLock();
 
     /**
@@ -98,15 +89,16 @@ public final class DurableAcceptorStore implements AcceptorStore {
      */
     public DurableAcceptorStore(Path path, String cluster, int acceptorId, StorageId storageId,
             RandomGenerator random, int proposerHere) {
-        this(path, StoreIdentity.draw(cluster, RoleType.ACCEPTOR, acceptorId, storageId, random), RocksTable::open,
-                proposerHere, System::nanoTime);
+        this(path, StoreIdentity.draw(cluster, RoleType.ACCEPTOR, acceptorId, storageId, random),
+                UnaryOperator.identity(), proposerHere, System::nanoTime);
     }
 
-    DurableAcceptorStore(Path path, StoreIdentity fresh, TableOpener opener, int proposerHere,
+    /** @param decorator lets tests slow the table down, or make it fail */
+    DurableAcceptorStore(Path path, StoreIdentity fresh, UnaryOperator<AcceptorTable> decorator, int proposerHere,
             LongSupplier nanoClock) {
         this.path = path;
         this.fresh = fresh;
-        this.opener = opener;
+        this.decorator = decorator;
         this.proposerHere = proposerHere;
         this.nanoClock = nanoClock;
         thread.setDaemon(true);
@@ -120,43 +112,21 @@ public final class DurableAcceptorStore implements AcceptorStore {
     }
 
     private AcceptorRecovery open() {
-        StoreDirectory opened = StoreDirectory.open(path, fresh, RocksTable::make);
+        StoreDirectory opened = StoreDirectory.open(path, fresh, (wal, identity) -> WriteAheadLog.create(wal, identity,
+                AcceptorRecovery.empty(identity.storageId()), SegmentSizes.USUAL));
         directory = opened;
         try {
-            return load(opened);
-        } catch (IOException | IllegalStateException e) {
-            release();
-            throw opened.damaged(String.valueOf(e.getMessage()), e);
+            WriteAheadLog wal = new AcceptorStart(opened, SegmentSizes.USUAL,
+                    () -> OldAcceptorStore.open(opened, fresh.storageId())).open(freeBytes());
+            log.debug("The acceptor commits by {}", wal.isDirect() ? "direct writes" : "writes and syncs");
+            table = decorator.apply(wal);
         } catch (StoreUnusableException e) {
             release();
             throw e;
         }
-    }
-
-    private AcceptorRecovery load(StoreDirectory opened) throws IOException {
-        CommitMarks marks = CommitMarks.below(opened.engine(), opened.identity().tag());
-        long reached = opened.reached(marks);
-        AcceptorTable.Loaded loaded;
-        try (AcceptorTable unchanged = RocksTable.openToRead(opened.engine(), opened.identity())) {
-            loaded = unchanged.load();
-        }
-        opened.requireAllRecovered(loaded.commit(), reached, marks);
-        opened.requireNoGap(loaded.commit(), marks);
-        opened.useFormat();
-        AcceptorTable engine = opener.open(opened.engine(), opened.identity());
-        table = engine;
-        if (engine.lastCommit() != loaded.commit()) {
-            throw new IOException(
-                    "its last commit was read as " + loaded.commit() + ", then as " + engine.lastCommit());
-        }
-        if (loaded.inEarlierRejoin()) {
-            // The other acceptors see the same store lost once more, which their quorums tolerate.
-            log.info("An earlier version left the store in {} in the middle of a rejoin: it rejoins anew, as {}", path,
-                    fresh.storageId());
-            engine.rejoinAnew(loaded.commit() + 1, fresh.storageId());
-            loaded = engine.load();
-        }
-        records = new AcceptorRecords(engine, loaded);
+        records = new AcceptorRecords(table);
+        maintenance = new TableMaintenance(table);
+        maintenance.start();
         return records.recovery();
     }
 
@@ -180,12 +150,8 @@ public final class DurableAcceptorStore implements AcceptorStore {
             return false;
         }
         for (int i = 0; i < writes.size(); i++) {
-            boolean quick = switch (writes.get(i)) {
-                case AcceptorWrite.TrimAdvanced unused -> false; // The store's thread frees the space later.
-                case AcceptorWrite.BatchAccepted accepted -> accepted.ballot().proposerId() != proposerHere;
-                default -> true;
-            };
-            if (!quick) {
+            if (writes.get(i) instanceof AcceptorWrite.BatchAccepted accepted
+                    && accepted.ballot().proposerId() == proposerHere) {
                 return false;
             }
         }
@@ -213,48 +179,11 @@ public final class DurableAcceptorStore implements AcceptorStore {
 
     private void run() {
         try {
-            // The trim point whose space is still to be freed; 0 if there is none.
-            long trimmed = 0;
-            long turnNanos = 0;
-            while (true) {
-                Group group = trimmed == 0 ? handed.take()
-                        : handed.poll(turnNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-                if (group != null && group.number() == END.number()) {
-                    reclaim(trimmed);
-                    return;
-                }
-                if (group != null) {
-                    if (trimmed == 0) {
-                        turnNanos = System.nanoTime() + fresh.id() % RECLAIM_TURNS * RECLAIM_TURN_NANOS;
-                    }
-                    // The writes are read before the commit is reported, because the loop may then reuse their list.
-                    trimmed = Math.max(trimmed, trimPointOf(group));
-                    carryOut(group);
-                }
-                if (System.nanoTime() - turnNanos >= 0) {
-                    reclaim(trimmed);
-                    trimmed = 0;
-                }
+            for (Group group = handed.take(); group.number() != END.number(); group = handed.take()) {
+                carryOut(group);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Returns the highest trim point that a group sets; 0 if it sets none. */
-    private static long trimPointOf(Group group) {
-        long highest = 0;
-        for (Write write : group.writes()) {
-            if (write instanceof AcceptorWrite.TrimAdvanced(long trimPoint)) {
-                highest = trimPoint;
-            }
-        }
-        return highest;
-    }
-
-    private void reclaim(long trimPoint) {
-        if (trimPoint > 0 && !failed) {
-            Objects.requireNonNull(table).reclaim(trimPoint);
         }
     }
 
@@ -271,32 +200,24 @@ public final class DurableAcceptorStore implements AcceptorStore {
             }
         } catch (IOException | RuntimeException | Error e) {
             // After any failure the commit is not known to be durable, and the loop must be told.
-            fail(e);
+            failed = true;
+            log.error("The store in {} failed, and the acceptor votes no more until it is restarted: {}", path,
+                    e.toString());
             loop.commitFailed(group.number(), e);
             return;
         }
         loop.committed(group.number());
-    }
-
-    private void fail(Throwable cause) {
-        failed = true;
-        if (cause instanceof ResourceExhaustedException) {
-            log.error("The store in {} failed, and the acceptor votes no more until it is restarted: {}", path,
-                    cause.toString());
-            return;
-        }
-        log.error("The store in {} failed, and the acceptor votes no more: {}", path, cause.toString());
-        Objects.requireNonNull(directory).markFailed(cause);
+        Objects.requireNonNull(maintenance).afterCommit();
     }
 
     @Override
-    public void purge(long trimPoint) throws IOException, InterruptedException {
+    public void purge() throws IOException, InterruptedException {
         purging.lockInterruptibly();
         try {
-            if (records == null || table == null || failed) {
+            if (table == null || failed) {
                 throw new IOException("the store in " + path + " is closed or has failed");
             }
-            records.purge(trimPoint);
+            table.purge(this::requireGoingOn);
         } finally {
             purging.unlock();
         }
@@ -306,18 +227,33 @@ public final class DurableAcceptorStore implements AcceptorStore {
     public void scrub() throws IOException, InterruptedException {
         purging.lockInterruptibly();
         try {
-            // A store that has failed must not be flushed, and has said so.
-            if (table != null && !failed) {
-                table.scrub();
+            // A store that has failed commits no repair, and has said so.
+            if (table != null && directory != null && !failed) {
+                StartCheck.repairIdentity(directory.file(StoreDirectory.IDENTITY), directory.identity());
+                String damage = table.scrub(this::requireGoingOn);
+                if (!damage.isEmpty()) {
+                    log.error("The acceptor's votes were copied to new segments, because {}", damage);
+                }
             }
+        } catch (DamagedLogException e) {
+            throw new StartCheck.DamageException(fresh, String.valueOf(e.getMessage()));
         } finally {
             purging.unlock();
         }
     }
 
+    private void requireGoingOn() throws IOException, InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        if (closed) {
+            throw new IOException("the store in " + path + " is closed");
+        }
+    }
+
     @Override
     public StorageState state() {
-        return new StorageState("rocksdb", path, StoreFiles.bytesBelow(path), freeBytes());
+        return new StorageState("wal", path, StoreFiles.bytesBelow(path), freeBytes());
     }
 
     @Override
@@ -333,17 +269,14 @@ public final class DurableAcceptorStore implements AcceptorStore {
     @Override
     public void close() {
         if (!endCommits()) {
-            // The disk does not answer, so the process ends without closing the engine.
+            // The disk does not answer, so the process ends without closing the files.
             return;
         }
-        if (table != null) {
-            table.stopPurging();
+        if (maintenance != null) {
+            maintenance.close();
         }
         purging.lock();
         try {
-            if (table != null && !failed) {
-                table.settle();
-            }
             release();
         } finally {
             purging.unlock();

@@ -23,7 +23,7 @@ public final class MemoryAcceptorStore extends MemoryStorage implements Acceptor
 
     /** There are no files, and the acceptor has dropped the trimmed batches from its memory. */
     @Override
-    public void purge(long trimPoint) {}
+    public void purge() {}
 
     @Override
     public void close() {}

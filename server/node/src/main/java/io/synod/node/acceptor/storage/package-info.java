@@ -1,6 +1,6 @@
 /**
- * The acceptor's durable store: a RocksDB in a directory that belongs to one acceptor. This package adds two guarantees
- * to the engine: a damaged store is refused, never cut short, and a failed store is never opened again.
+ * The acceptor's stores. The durable one gives the write-ahead log its directory and its threads, and converts a store
+ * of an earlier format.
  */
 @NullMarked
 package io.synod.node.acceptor.storage;

@@ -29,7 +29,7 @@ class CommitsOnTheLoopTests {
     void theLoopCommitsWhileTheDiskIsQuick() {
         AtomicLong clock = new AtomicLong();
         AtomicLong commitNanos = new AtomicLong(2_000_000);
-        try (StoreBench bench = StoreBench.open(directory(), RocksTable::open, -1,
+        try (StoreBench bench = StoreBench.open(directory(), table -> table, -1,
                 () -> clock.getAndAdd(commitNanos.get()))) {
             assertThat(bench.commitHere(StoreBench.accepted(1, 10))).isTrue();
             commitNanos.set(2_000_001);
@@ -38,9 +38,9 @@ class CommitsOnTheLoopTests {
             assertThat(bench.commitHere(StoreBench.accepted(3, 10))).as("after a slow one").isFalse();
             assertThat(List.of(bench.nextReport(), bench.nextReport(), bench.nextReport()))
                     .containsExactly("committed 1", "committed 2", "committed 3");
-            assertThat(bench.commitHere(new AcceptorWrite.TrimAdvanced(1))).as("a trim").isFalse();
+            assertThat(bench.commitHere(new AcceptorWrite.TrimAdvanced(1))).as("after a quick one").isTrue();
             assertThat(bench.nextReport()).isEqualTo("committed 4");
-            assertThat(bench.commitHere(StoreBench.accepted(4, 10))).as("after a trim").isTrue();
+            assertThat(bench.commitHere(StoreBench.accepted(4, 10))).isTrue();
             assertThat(bench.nextReport()).isEqualTo("committed 5");
             assertThat(bench.commitHere(new AcceptorWrite.Promised(StoreBench.BALLOT))).isTrue();
             bench.handOver(StoreBench.accepted(5, 10));
@@ -50,24 +50,23 @@ class CommitsOnTheLoopTests {
         }
     }
 
-    /** A closed engine that is still in use would take the process down. */
     @Test
-    void theEngineIsClosedOnceTheLoopIsDoneWithIt() throws Exception {
+    void theTableIsClosedOnceTheLoopIsDoneWithIt() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch durable = new CountDownLatch(1);
         AtomicBoolean closed = new AtomicBoolean();
         IOException never = new IOException();
         StoreBench bench = StoreBench.open(directory(),
-                (path, identity) -> new FailingTable(RocksTable.open(path, identity), 0, never) {
+                table -> new FailingTable(table, 0, never) {
                     @Override
-                    public void commit(long commit, List<AcceptorWrite> writes) throws IOException {
+                    public void commit(List<AcceptorWrite> writes) throws IOException {
                         begun.countDown();
                         try {
                             durable.await();
                         } catch (InterruptedException e) {
                             throw new IOException(e);
                         }
-                        super.commit(commit, writes);
+                        super.commit(writes);
                     }
 
                     @Override
@@ -90,7 +89,7 @@ class CommitsOnTheLoopTests {
 
     @Test
     void aLoopThatLeadsDoesNotWaitForTheDisk() {
-        try (StoreBench bench = StoreBench.open(directory(), RocksTable::open, StoreBench.BALLOT.proposerId(),
+        try (StoreBench bench = StoreBench.open(directory(), table -> table, StoreBench.BALLOT.proposerId(),
                 () -> 0)) {
             assertThat(bench.commitHere(new AcceptorWrite.Promised(StoreBench.BALLOT))).isTrue();
             assertThat(bench.commitHere(StoreBench.accepted(1, 10))).isFalse();

@@ -5,16 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.protocol.Ballot;
-import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
-import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
-import io.synod.protocol.membership.Member;
-import io.synod.protocol.membership.Membership;
-import io.synod.protocol.membership.MembershipBytes;
-import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.AcceptedEntry;
-import io.synod.storage.CommitTag;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -27,7 +20,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens stores that commit {@code f868092c} left at each step of its rejoin, under storage id 2:6. */
@@ -65,27 +57,6 @@ class EarlierRejoinTests {
         try (StoreBench bench = StoreBench.open(directory.resolve(step))) {
             assertThat(bench.recovered.accepted()).extracting(AcceptedEntry::instance).containsExactly(7L);
         }
-    }
-
-    /** It is an ordinary member once nobody asks the members that formed the log any more. */
-    @ParameterizedTest
-    @CsvSource({"2, 98, true", "2, 99, false", "3, 99, false"})
-    void aStoreThatWasAddedWhileAskingIsKeptOnceAllBeforeIsTrimmed(int number, long trimPoint, boolean emptied)
-            throws IOException {
-        StorageId renewed = new StorageId(2, 6);
-        List<Member> one = List.of(Member.of(0).withStorageId(renewed));
-        List<Member> others = List.of(Member.of(0));
-        Memberships known = new Memberships(new LogId(77), LogId.UNKNOWN,
-                new Membership(number, Levels.OLDEST, false, Quorums.majority(1), 1, one, others, others),
-                100L * (number - 1),
-                new Membership(number - 1, Levels.OLDEST, false, Quorums.majority(1), 1, one, others, others), 1);
-        StateRecords records = new StateRecords(new CommitTag(1, 2));
-        records.add(StateRecords.RENEWED, StateRecords.storageId(renewed));
-        records.add(StateRecords.LOG, StateRecords.number(77));
-        records.add(StateRecords.TRIM, StateRecords.number(trimPoint));
-        records.add(StateRecords.MEMBERSHIPS, MembershipBytes.of(known));
-
-        assertThat(records.isInEarlierRejoin()).isEqualTo(emptied);
     }
 
     @Test

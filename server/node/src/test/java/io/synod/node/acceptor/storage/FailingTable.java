@@ -1,12 +1,12 @@
 package io.synod.node.acceptor.storage;
 
 import io.synod.acceptor.state.AcceptorWrite;
-import io.synod.protocol.StorageId;
+import io.synod.node.acceptor.wal.AcceptorTable;
 import io.synod.protocol.message.AcceptedEntry;
 import java.io.IOException;
 import java.util.List;
 
-/** An engine whose disk fails at one commit. */
+/** A table whose disk fails at one commit. */
 class FailingTable implements AcceptorTable {
 
     private final AcceptorTable table;
@@ -21,8 +21,8 @@ class FailingTable implements AcceptorTable {
     }
 
     @Override
-    public Loaded load() throws IOException {
-        return table.load();
+    public Loaded loaded() {
+        return table.loaded();
     }
 
     @Override
@@ -32,37 +32,37 @@ class FailingTable implements AcceptorTable {
 
     @Override
     @SuppressWarnings("NonAtomicVolatileUpdate") // one thread commits, another looks
-    public void commit(long commit, List<AcceptorWrite> writes) throws IOException {
+    public void commit(List<AcceptorWrite> writes) throws IOException {
         tries++;
         if (tries == failAt) {
             throw failure;
         }
-        table.commit(commit, writes);
+        table.commit(writes);
     }
 
     @Override
-    public void rejoinAnew(long commit, StorageId storageId) throws IOException {
-        table.rejoinAnew(commit, storageId);
+    public boolean isMaintenanceDue() {
+        return table.isMaintenanceDue();
     }
 
     @Override
-    public void reclaim(long trimPoint) {
-        table.reclaim(trimPoint);
+    public void maintain() throws IOException {
+        table.maintain();
     }
 
     @Override
-    public void purge(long trimPoint) throws IOException, InterruptedException {
-        table.purge(trimPoint);
+    public boolean isFull() {
+        return table.isFull();
     }
 
     @Override
-    public void stopPurging() {
-        table.stopPurging();
+    public void purge(Pause pause) throws IOException, InterruptedException {
+        table.purge(pause);
     }
 
     @Override
-    public void settle() {
-        table.settle();
+    public String scrub(Pause pause) throws IOException, InterruptedException {
+        return table.scrub(pause);
     }
 
     @Override

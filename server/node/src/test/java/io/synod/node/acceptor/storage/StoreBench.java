@@ -3,6 +3,7 @@ package io.synod.node.acceptor.storage;
 import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.acceptor.state.StoredBatches;
+import io.synod.node.acceptor.wal.AcceptorTable;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.RoleType;
@@ -22,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +56,11 @@ final class StoreBench implements CommitReports, AutoCloseable {
     }
 
     static StoreBench open(Path directory) {
-        return open(directory, RocksTable::open);
+        return open(directory, UnaryOperator.identity());
     }
 
-    static StoreBench open(Path directory, DurableAcceptorStore.TableOpener opener) {
-        return open(directory, opener, -1, System::nanoTime);
+    static StoreBench open(Path directory, UnaryOperator<AcceptorTable> decorator) {
+        return open(directory, decorator, -1, System::nanoTime);
     }
 
     static StoreBench openAs(Path directory, String cluster, int acceptorId) {
@@ -66,14 +68,9 @@ final class StoreBench implements CommitReports, AutoCloseable {
                 new DurableAcceptorStore(directory, cluster, acceptorId, STORAGE, new SplittableRandom(1), -1));
     }
 
-    static StoreBench openAs(Path directory, int acceptorId, DurableAcceptorStore.TableOpener opener) {
-        StoreIdentity identity = new StoreIdentity("test", RoleType.ACCEPTOR, acceptorId, STORAGE, IDENTITY.tag());
-        return new StoreBench(new DurableAcceptorStore(directory, identity, opener, -1, System::nanoTime));
-    }
-
-    static StoreBench open(Path directory, DurableAcceptorStore.TableOpener opener, int proposerHere,
+    static StoreBench open(Path directory, UnaryOperator<AcceptorTable> decorator, int proposerHere,
             LongSupplier nanoClock) {
-        return new StoreBench(new DurableAcceptorStore(directory, IDENTITY, opener, proposerHere, nanoClock));
+        return new StoreBench(new DurableAcceptorStore(directory, IDENTITY, decorator, proposerHere, nanoClock));
     }
 
     /** Hands a commit over, and returns whether the store left it for the loop, which is this thread. */
@@ -122,8 +119,8 @@ final class StoreBench implements CommitReports, AutoCloseable {
         reported.add("failed " + number + ": " + cause.getMessage());
     }
 
-    void purge(long trimPoint) throws IOException, InterruptedException {
-        store.purge(trimPoint);
+    void purge() throws IOException, InterruptedException {
+        store.purge();
     }
 
     long usedBytes() {

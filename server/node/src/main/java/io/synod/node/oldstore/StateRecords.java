@@ -1,4 +1,4 @@
-package io.synod.node.acceptor.storage;
+package io.synod.node.oldstore;
 
 import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.protocol.Ballot;
@@ -21,7 +21,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes the records of a store, big-endian, and rebuilds the acceptor's state from them. Sizes are in bytes.
+ * Rebuilds an acceptor's state from the records of its store. Numbers are big-endian, and sizes are in bytes.
  *
  * <table>
  * <caption>Records</caption>
@@ -43,10 +43,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateRecords {
 
-    static final byte[] PROMISED = name("promised");
+    private static final byte[] PROMISED = name("promised");
     static final byte[] LOG = name("log");
     static final byte[] TRIM = name("trim");
-    static final byte[] WATERMARK = name("watermark");
+    private static final byte[] WATERMARK = name("watermark");
     static final byte[] MEMBERSHIPS = name("memberships");
     static final byte[] RENEWED = name("renewed");
 
@@ -70,35 +70,9 @@ final class StateRecords {
         this.tag = tag;
     }
 
-    // Writing
-
     private static byte[] name(String name) {
         return name.getBytes(StandardCharsets.US_ASCII);
     }
-
-    static byte[] notedKey(int acceptorId) {
-        return ByteBuffer.allocate(NOTED.length + Integer.BYTES).put(NOTED).putInt(acceptorId).array();
-    }
-
-    static byte[] storageId(StorageId id) {
-        return ByteBuffer.allocate(2 * Long.BYTES).putLong(id.generation()).putLong(id.random()).array();
-    }
-
-    static byte[] number(long number) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
-    }
-
-    static byte[] ballot(Ballot ballot) {
-        ByteBuffer buffer = ByteBuffer.allocate(BALLOT_BYTES);
-        writeBallot(ballot, buffer);
-        return buffer.array();
-    }
-
-    static void writeBallot(Ballot ballot, ByteBuffer buffer) {
-        buffer.putLong(ballot.round()).putInt(ballot.proposerId()).putLong(ballot.incarnation());
-    }
-
-    // Reading
 
     /** Adds a record of the state. */
     void add(byte[] key, byte[] value) throws IOException {
@@ -146,18 +120,14 @@ final class StateRecords {
 
     /** Reads an accepted instance. */
     static AcceptedEntry accepted(byte[] key, byte[] value) throws IOException {
-        requireLengths(key.length, value.length);
+        if (key.length != Long.BYTES || value.length < BALLOT_BYTES) {
+            throw new IOException("it holds a record of an instance that is too short");
+        }
         return new AcceptedEntry(ByteBuffer.wrap(key).getLong(), readBallot(ByteBuffer.wrap(value)),
                 Bytes.wrap(value, BALLOT_BYTES, value.length - BALLOT_BYTES));
     }
 
-    static void requireLengths(int keyLength, int valueLength) throws IOException {
-        if (keyLength != Long.BYTES || valueLength < BALLOT_BYTES) {
-            throw new IOException("it holds a record of an instance that is too short");
-        }
-    }
-
-    static Ballot readBallot(ByteBuffer buffer) {
+    private static Ballot readBallot(ByteBuffer buffer) {
         return new Ballot(buffer.getLong(), buffer.getInt(), buffer.getLong());
     }
 
@@ -190,14 +160,5 @@ final class StateRecords {
     private boolean areFirstMembersDone() {
         Memberships known = memberships;
         return known != null && (known.number() > 2 || known.number() == 2 && trimPoint >= known.start() - 1);
-    }
-
-    /** Returns the keys of all state records except the identity and the last commit. */
-    List<byte[]> keys() {
-        List<byte[]> keys = new ArrayList<>(List.of(PROMISED, LOG, TRIM, WATERMARK, MEMBERSHIPS, RENEWED, ADMITTED));
-        for (int acceptorId = 0; acceptorId < noted.size(); acceptorId++) {
-            keys.add(notedKey(acceptorId));
-        }
-        return keys;
     }
 }
