@@ -162,7 +162,6 @@ public final class ClusterChecker {
     public void storeCreated(int acceptor, StorageId storageId) {
         acceptors[acceptor] = new AcceptorMirror(acceptor, acceptors.length, checks);
         acceptors[acceptor].writeKnown(acceptor, storageId);
-        commitFailed[acceptor] = false;
         later.set(acceptor, isFormed());
         if (later.cardinality() == acceptors.length
                 && IntStream.range(0, acceptors.length).noneMatch(this::isFormed)) {
@@ -219,7 +218,12 @@ public final class ClusterChecker {
         commitFailed[acceptor] = true;
     }
 
-    /** Whether a commit of an acceptor's store failed, so that nothing that rests on it may leave. */
+    /** A new process may vote from a store whose last commit has failed (rule A5). */
+    public void acceptorStarted(int acceptor) {
+        commitFailed[acceptor] = false;
+    }
+
+    /** Whether a commit of an acceptor's process failed, so that nothing that rests on it may leave. */
     public boolean hasCommitFailed(int acceptor) {
         return commitFailed[acceptor];
     }

@@ -2,9 +2,9 @@ package io.synod.simulation.cluster;
 
 import io.synod.acceptor.PurgeDue;
 import io.synod.node.acceptor.Purges;
-import io.synod.node.acceptor.storage.AcceptorRecords;
 import io.synod.role.Output;
 import io.synod.simulation.learner.Surroundings;
+import io.synod.simulation.node.AcceptorDisk;
 import io.synod.simulation.node.AcceptorStores;
 import io.synod.simulation.process.HostLoop;
 import io.synod.simulation.process.Life;
@@ -24,6 +24,8 @@ final class AcceptorPurges implements ClusterListener {
 
     private static final long PURGE_NANOS_MIN = 1_000_000;
     private static final long PURGE_NANOS_MAX = 2_000_000_000;
+    private static final long STEP_NANOS_MIN = 10_000;
+    private static final long STEP_NANOS_MAX = 5_000_000;
     private static final double FAILS = 0.1;
 
     private final Surroundings around;
@@ -52,13 +54,16 @@ final class AcceptorPurges implements ClusterListener {
         Life life = new Life(around.events(), host);
         SeededRandom own = random.fork(host + " life " + host.starts());
         SimulatedScheduler scheduler = new SimulatedScheduler(around.events(), life, own, around.trace());
-        AcceptorRecords records = stores.records(host.id());
-        Purges.Store store = trimPoint -> {
+        AcceptorDisk disk = stores.storeOf(host.id());
+        Purges.Store store = () -> {
             scheduler.block(random.logBetween(PURGE_NANOS_MIN, PURGE_NANOS_MAX));
-            if (!around.faulty().isOver() && random.chance(FAILS)) {
-                throw new IOException("a simulated purge fails");
-            }
-            records.purge(trimPoint);
+            boolean fails = !around.faulty().isOver() && random.chance(FAILS);
+            disk.purge(() -> {
+                scheduler.block(own.logBetween(STEP_NANOS_MIN, STEP_NANOS_MAX));
+                if (fails && own.chance(0.3)) {
+                    throw new IOException("a simulated purge fails");
+                }
+            });
         };
         return new Running(life, new Purges(Objects.requireNonNull(cluster.rolesOf(host).acceptor()), store,
                 new HostLoop(around.events(), life, scheduler, () -> {}), scheduler));

@@ -157,7 +157,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
                 faults, trace, this::connects);
         this.around = learnerStores.surroundings();
         this.acceptorStores =
-                new AcceptorStores(checker, faults, layout.acceptors(), options.members().spares(),
+                new AcceptorStores(checker, checks, faults, layout.acceptors(), options.members().spares(),
                         options.faults().forgetfulMax());
         this.workload = new Workload(around, roles, this, random.fork("workload"));
         for (NodeType type : NodeType.values()) {
@@ -480,7 +480,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
     }
 
     private void afterDown(Host host, boolean wipe, long downNanos) {
-        if (host.type().hosts(RoleType.ACCEPTOR) && (wipe || host.disk().isMemory() || host.hasCommitFailed())) {
+        if (host.type().hosts(RoleType.ACCEPTOR) && (wipe || host.disk().isMemory())) {
             acceptorStores.wipe(host.id());
             configureAnew(host);
         }
@@ -579,7 +579,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         listeners.forEach(ClusterListener::heal);
         for (Host host : hosts) {
             if (host.isUp() && host.hasCommitFailed()) {
-                crash(host, true, 0);
+                crash(host, false, 0);
             }
             if (host.isLearner() && !learnerStores.isWell(host.id())) {
                 replaceLearnerStore(host);
@@ -735,7 +735,7 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
 
     @Override
     public boolean mayFail(Host host) {
-        return host.type().hosts(RoleType.ACCEPTOR) && mayForget(host);
+        return host.type().hosts(RoleType.ACCEPTOR);
     }
 
     @Override
@@ -758,6 +758,10 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
         if (host.type().hosts(RoleType.ACCEPTOR)) {
             acceptorStores.durable(host.id(), writes);
         }
+        noteLog();
+    }
+
+    private void noteLog() {
         if (checker.isFormed() && !checker.logId().equals(begun)) {
             begun = checker.logId();
             listeners.forEach(listener -> listener.logBegan(begun, continuation()));
@@ -765,9 +769,16 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
     }
 
     @Override
-    public void commitFailed(Host host) {
+    public void commitTorn(Host host, List<Write> writes) {
+        acceptorStores.commitTorn(host.id(), writes);
+        noteLog();
+    }
+
+    @Override
+    public void commitFailed(Host host, List<Write> writes) {
         trace.record("a commit of " + host + " fails");
-        acceptorStores.commitFailed(host.id());
+        acceptorStores.commitFailed(host.id(), writes);
+        noteLog();
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerStopped;
 import io.synod.learner.setup.LearnerRecovery;
 import io.synod.logging.Logger;
-import io.synod.node.acceptor.storage.AcceptorRecords;
 import io.synod.node.newlog.EndedLogNotes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
@@ -23,10 +22,10 @@ import io.synod.runtime.setup.NodeSettings;
 import io.synod.simulation.check.FormerLogCheck;
 import io.synod.simulation.disk.SimulatedFileSystem;
 import io.synod.simulation.failure.RunFailure;
+import io.synod.simulation.node.AcceptorDisk;
 import io.synod.simulation.node.AcceptorStores;
 import io.synod.simulation.node.HostedRoles;
 import io.synod.simulation.node.RoleFactory;
-import io.synod.simulation.node.SimulatedAcceptorTable;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.FormerLogCounters;
 import io.synod.simulation.world.Host;
@@ -36,6 +35,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,12 +52,11 @@ final class FormerMember implements HostObserver, Host.Environment {
     private final RoleFactory configuration;
     private final NodeSettings settings;
     private final NodeId name;
-    private final @Nullable SimulatedAcceptorTable acceptorStore;
+    private final @Nullable AcceptorDisk acceptorStore;
     private final StorageId learnerStore;
     private final EndedLogNotes notes = new EndedLogNotes(List.of(new SimulatedFileSystem().getPath("/")),
             Logger.of(EndedLogNotes.class).quiet());
     private final Host host;
-    private @Nullable AcceptorRecords records;
     private @Nullable Learner learner;
     private boolean hasLearnerStopped;
     private boolean isEmptied;
@@ -78,7 +77,6 @@ final class FormerMember implements HostObserver, Host.Environment {
         this.name = settings.nodeId();
         boolean votes = member.type().hosts(RoleType.ACCEPTOR);
         this.acceptorStore = votes ? acceptorStores.storeOf(member.id()) : null;
-        this.records = votes ? acceptorStores.records(member.id()) : null;
         Learner running = cluster.rolesOf(member).learner();
         this.learner = running;
         this.learnerStore = running == null ? StorageId.UNKNOWN : running.view(member.localNanos()).storageId();
@@ -111,8 +109,8 @@ final class FormerMember implements HostObserver, Host.Environment {
     /** Starts the member, which is down, with its stores and its former configuration. */
     void restart(SeededRandom random) {
         long incarnation = random.nextLong() | 1;
-        records = acceptorStore == null ? null : new AcceptorRecords(acceptorStore, acceptorStore.load());
-        AcceptorRecovery accepted = records == null ? AcceptorRecovery.empty(learnerStore) : records.recovery();
+        AcceptorRecovery accepted =
+                acceptorStore == null ? AcceptorRecovery.empty(learnerStore) : acceptorStore.start();
         LearnerRecovery delivered = learner == null ? LearnerRecovery.empty(learnerStore)
                 : new LearnerRecovery(learnerStore, log(), null, check.deliveredBy(host.id()), null, null);
         HostedRoles roles = configuration.configured(host.type(), host.id(), incarnation, accepted, delivered, random);
@@ -182,24 +180,29 @@ final class FormerMember implements HostObserver, Host.Environment {
 
     @Override
     public void durable(Host twin, List<Write> writes) {
+        if (acceptorStore != null) {
+            acceptorStore.commit(writes);
+        }
+        stored(writes);
+    }
+
+    @Override
+    public void commitTorn(Host twin, List<Write> writes) {
+        stored(Objects.requireNonNull(acceptorStore).breakOff(writes, true));
+    }
+
+    private void stored(List<Write> writes) {
         long before = check.watermark();
         for (Write write : writes) {
             if (write instanceof AcceptorWrite acceptorWrite) {
                 check.durable(name, acceptorWrite);
             }
         }
-        try {
-            if (records != null) {
-                records.commit(writes);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
         counts.decided += check.watermark() - before;
     }
 
     @Override
-    public void commitFailed(Host twin) {
+    public void commitFailed(Host twin, List<Write> writes) {
         throw new IllegalStateException("no commit of a former member fails");
     }
 

@@ -1,25 +1,26 @@
 package io.synod.simulation.disk;
 
+import io.synod.simulation.disk.SimulatedFileSystem.Operation;
 import io.synod.simulation.random.SeededRandom;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the files of Jimfs, and knows what of them is durable. It promises no more than this:
  *
  * <ul>
- *   <li>The sync of a file makes its bytes durable, and the sync of a directory the names in it.
+ *   <li>The sync of a file makes its bytes durable, and the sync of a directory the names in it. Until then
+ *       {@link Sectors} says what is left of the bytes.
  *   <li>The changes of one name become durable in their order. Those of different names have no order.
  *   <li>A move within a directory is atomic. A move between directories may leave both names, but never none.
  * </ul>
@@ -39,9 +40,7 @@ final class Medium {
         final Map<String, Node> durableNames = new LinkedHashMap<>();
         /** The changes of names that are not durable, the oldest first. */
         final List<Change> pending = new ArrayList<>();
-        /** The bytes at the last look, which outlast a deletion in Jimfs. */
-        byte[] bytes = {};
-        byte[] durableBytes = {};
+        Sectors sectors = new Sectors();
 
         Node(boolean isDirectory) {
             this.isDirectory = isDirectory;
@@ -49,7 +48,7 @@ final class Medium {
 
         void sync() {
             List.copyOf(pending).forEach(Change::persist);
-            durableBytes = bytes;
+            sectors.sync();
         }
 
         /** Removes some names, and gives the last of them to a node if there is one. */
@@ -92,17 +91,110 @@ final class Medium {
         }
     }
 
+    /** A file or directory that is open, under whichever name it has by now. */
+    final class Handle {
+        private final Node node;
+
+        private Handle(Node node) {
+            this.node = node;
+        }
+
+        long size() {
+            return node.sectors.cachedLength();
+        }
+
+        void read() throws IOException {
+            if (failure(Operation.READ) != null) {
+                throw new IOException(IO_ERROR);
+            }
+        }
+
+        /** @param caching gives the same bytes to Jimfs */
+        void write(long position, byte[] bytes, Opening<?> caching) throws IOException {
+            step();
+            long growth = Math.max(0, position + bytes.length - size());
+            if (growth > freeBytes) {
+                throw new IOException("No space left on device");
+            }
+            var _ = caching.open();
+            freeBytes -= growth;
+            node.sectors.write(Math.toIntExact(position), bytes);
+            if (failure(Operation.WRITE) != null) {
+                throw new IOException(IO_ERROR);
+            }
+        }
+
+        void truncate(long size) {
+            freeBytes += Math.max(0, size() - size);
+            node.sectors.truncate(Math.toIntExact(size));
+        }
+
+        void sync() throws IOException {
+            step();
+            SeededRandom random = failure(Operation.SYNC);
+            if (random != null) {
+                node.sectors.syncSome(random);
+                throw new IOException(IO_ERROR);
+            }
+            node.sync();
+        }
+    }
+
+    private record Fault(Operation operation, SeededRandom random) {}
+
+    private static final String IO_ERROR = "Input/output error";
+
     private final Node root = new Node(true);
     private long stepsLeft = Long.MAX_VALUE;
+    private long freeBytes = SimulatedFileSystem.UNLIMITED_BYTES;
+    private @Nullable Fault fault;
+    private int sparedOperations;
 
     void failAfter(long steps) {
         stepsLeft = steps;
+    }
+
+    void fail(Operation operation, int spared, SeededRandom random) {
+        fault = new Fault(operation, random);
+        sparedOperations = spared;
+    }
+
+    void heal() {
+        stepsLeft = Long.MAX_VALUE;
+        fault = null;
+    }
+
+    void setFreeBytes(long bytes) {
+        freeBytes = bytes;
     }
 
     private void step() throws IOException {
         if (stepsLeft-- <= 0) {
             throw new IOException("the power is off");
         }
+    }
+
+    /** Returns what decides the effects of a failure; null if this operation does not fail. */
+    private @Nullable SeededRandom failure(Operation operation) {
+        Fault due = fault;
+        if (due == null || due.operation() != operation || sparedOperations-- > 0) {
+            return null;
+        }
+        fault = null;
+        return due.random();
+    }
+
+    Handle handle(Path path) {
+        return new Handle(nodeOf(path));
+    }
+
+    /** Changes what the disk has of a file, which the cache then shows too. */
+    void damage(Path path, Consumer<Sectors> damage) throws IOException {
+        Node node = nodeOf(path);
+        node.sectors.sync();
+        damage.accept(node.sectors);
+        node.sectors = node.sectors.rebooted();
+        Files.write(path, node.sectors.durable());
     }
 
     /** Runs an operation that makes a path if it is missing. */
@@ -123,7 +215,6 @@ final class Medium {
 
     void move(Path from, Path to, CopyOption... options) throws IOException {
         step();
-        noteBytes(to);
         Files.move(from, to, options);
         if (parentOf(from).equals(parentOf(to))) {
             parentOf(to).change(nodeOf(from), nameOf(from), nameOf(to));
@@ -135,29 +226,13 @@ final class Medium {
 
     void delete(Path path) throws IOException {
         step();
-        noteBytes(path);
         Files.delete(path);
+        freeBytes += nodeOf(path).sectors.cachedLength();
         parentOf(path).change(null, nameOf(path));
     }
 
-    void sync(Path path) throws IOException {
-        step();
-        noteBytes(path);
-        nodeOf(path).sync();
-    }
-
-    private void noteBytes(Path path) throws IOException {
-        Node node = find(path);
-        if (node != null && !node.isDirectory) {
-            // Unlike a channel, a stream also serves a thread that was interrupted.
-            try (InputStream in = Files.newInputStream(path)) {
-                node.bytes = in.readNBytes(in.available());
-            }
-        }
-    }
-
     void cutPower(Path volume, SeededRandom random) throws IOException {
-        stepsLeft = Long.MAX_VALUE;
+        heal();
         Node former = find(volume);
         if (former == null) {
             return;
@@ -175,7 +250,6 @@ final class Medium {
         for (Map.Entry<String, Node> entry : directory.names.entrySet()) {
             Path child = path.resolve(entry.getKey());
             dropCache(child, entry.getValue());
-            noteBytes(child);
             Files.delete(child);
         }
     }
@@ -186,12 +260,7 @@ final class Medium {
                 change.persist();
             }
         }
-        // The draws do not depend on the bytes, since a lock file has the id of the real process.
-        double share = random.pick(0.0, random.nextDouble(), 1.0);
-        int same = Arrays.mismatch(node.durableBytes, node.bytes);
-        if (same >= 0 && share > 0) {
-            node.durableBytes = Arrays.copyOf(node.bytes, same + (int) (share * (node.bytes.length - same)));
-        }
+        node.sectors.syncSome(random);
         List.copyOf(node.durableNames.values()).forEach(child -> persistSome(child, random));
     }
 
@@ -204,12 +273,13 @@ final class Medium {
             if (node.isDirectory) {
                 load(write(child, () -> Files.createDirectory(child)), node, loaded);
             } else if (first == null) {
-                sync(write(child, () -> Files.write(child, node.durableBytes)));
+                nodeOf(write(child, () -> Files.write(child, node.sectors.durable()))).sectors =
+                        node.sectors.rebooted();
             } else {
                 link(child, first);
             }
         }
-        sync(path);
+        nodeOf(path).sync();
     }
 
     private @Nullable Node find(Path path) {

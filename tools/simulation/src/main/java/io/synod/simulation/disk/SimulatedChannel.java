@@ -1,5 +1,6 @@
 package io.synod.simulation.disk;
 
+import io.synod.storage.BlockFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
@@ -7,58 +8,84 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.OpenOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
 
-/** A channel of Jimfs that reports its syncs. */
+/** A channel of Jimfs that takes its reads, writes and syncs past a {@link Medium}. */
 final class SimulatedChannel extends FileChannel {
 
-    /** What a sync does. */
-    @FunctionalInterface
-    interface Sync {
-        void run() throws IOException;
-    }
-
     private final FileChannel cached;
-    private final Sync sync;
+    private final Medium.Handle file;
+    private final Set<? extends OpenOption> options;
 
-    SimulatedChannel(FileChannel cached, Sync sync) {
+    SimulatedChannel(FileChannel cached, Medium.Handle file, Set<? extends OpenOption> options) {
         this.cached = cached;
-        this.sync = sync;
+        this.file = file;
+        this.options = options;
     }
 
     @Override
     public void force(boolean metaData) throws IOException {
         cached.force(metaData);
-        sync.run();
+        file.sync();
     }
 
     @Override
     public int read(ByteBuffer target) throws IOException {
+        file.read();
         return cached.read(target);
     }
 
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
+        requireAligned(target, position);
+        file.read();
         return cached.read(target, position);
     }
 
     @Override
     public long read(ByteBuffer[] targets, int offset, int length) throws IOException {
+        file.read();
         return cached.read(targets, offset, length);
     }
 
     @Override
     public int write(ByteBuffer source) throws IOException {
-        return cached.write(source);
+        long position = options.contains(StandardOpenOption.APPEND) ? file.size() : cached.position();
+        return write(source, position, () -> cached.write(source));
     }
 
     @Override
     public int write(ByteBuffer source, long position) throws IOException {
-        return cached.write(source, position);
+        return write(source, position, () -> cached.write(source, position));
+    }
+
+    private int write(ByteBuffer source, long position, Medium.Opening<?> caching) throws IOException {
+        requireAligned(source, position);
+        byte[] bytes = new byte[source.remaining()];
+        source.get(source.position(), bytes);
+        file.write(position, bytes, caching);
+        if (options.contains(StandardOpenOption.DSYNC)) {
+            file.sync();
+        }
+        return bytes.length;
+    }
+
+    private void requireAligned(ByteBuffer buffer, long position) throws IOException {
+        if (options.stream().anyMatch(SimulatedProvider::isDirect)
+                && (position | buffer.remaining()) % BlockFile.BLOCK_BYTES != 0) {
+            throw new IOException("Invalid argument");
+        }
     }
 
     @Override
     public long write(ByteBuffer[] sources, int offset, int length) throws IOException {
-        return cached.write(sources, offset, length);
+        long written = 0;
+        for (int i = offset; i < offset + length; i++) {
+            written += write(sources[i]);
+        }
+        return written;
     }
 
     @Override
@@ -80,6 +107,7 @@ final class SimulatedChannel extends FileChannel {
     @Override
     public FileChannel truncate(long size) throws IOException {
         cached.truncate(size);
+        file.truncate(size);
         return this;
     }
 
@@ -89,8 +117,8 @@ final class SimulatedChannel extends FileChannel {
     }
 
     @Override
-    public long transferFrom(ReadableByteChannel source, long position, long count) throws IOException {
-        return cached.transferFrom(source, position, count);
+    public long transferFrom(ReadableByteChannel source, long position, long count) {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -15,19 +15,68 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A file system in memory that loses at a power cut what was not synced. Jimfs stands for the system's cache, and
- * {@link Medium} for what lies below it. The product needs no hook, since this file system sees its real syncs.
+ * A file system in memory that loses and tears at a power cut what was not synced. On request it also fails, fills up
+ * and damages what it has. Jimfs stands for the system's cache, and {@link Medium} for what lies below it. The product
+ * needs no hook, since this file system sees its real writes and syncs.
  */
 public final class SimulatedFileSystem extends FileSystem {
+
+    /** What may fail. */
+    public enum Operation {
+        READ, WRITE, SYNC
+    }
+
+    /** The free bytes of a disk that never fills up. */
+    public static final long UNLIMITED_BYTES = Long.MAX_VALUE / 2;
 
     private final FileSystem cache =
             Jimfs.newFileSystem(Configuration.unix().toBuilder().setBlockSize(1 << 10).build());
     private final Medium medium = new Medium();
     private final SimulatedProvider provider = new SimulatedProvider(this, medium);
+    private boolean takesDirect = true;
 
-    /** Lets so many more changes and syncs succeed. All later ones fail, until {@link #cutPower}. */
+    /** Sets whether files can be opened for direct I/O, as they can at first. */
+    public void setTakesDirect(boolean takes) {
+        takesDirect = takes;
+    }
+
+    boolean takesDirect() {
+        return takesDirect;
+    }
+
+    /** Lets so many more changes and syncs succeed. All later ones fail, until {@link #cutPower} or {@link #heal}. */
     public void failAfter(long steps) {
         medium.failAfter(steps);
+    }
+
+    /**
+     * Lets one operation of a channel fail. A failed write is in the cache all the same. A failed sync stores a random
+     * part of a file's writes, and no later sync stores the rest, which the cache still shows.
+     *
+     * @param spared how many operations of that kind succeed before
+     */
+    public void fail(Operation operation, int spared, SeededRandom random) {
+        medium.fail(operation, spared, random);
+    }
+
+    /** Ends what {@link #failAfter} and {@link #fail} began. The cache stays as it is, as after a kill. */
+    public void heal() {
+        medium.heal();
+    }
+
+    /** Lets the files grow by so many bytes, and by what is deleted. */
+    public void setFreeBytes(long bytes) {
+        medium.setFreeBytes(bytes);
+    }
+
+    /** Flips a bit, from 0 to 7, of a file that nobody has open. */
+    public void flip(Path file, int position, int bit) throws IOException {
+        medium.damage(SimulatedPath.unwrap(file), sectors -> sectors.flip(position, bit));
+    }
+
+    /** Makes some whole sectors of a file that nobody has open stale: they are as before their last write. */
+    public void revert(Path file, int position, int bytes) throws IOException {
+        medium.damage(SimulatedPath.unwrap(file), sectors -> sectors.revert(position, bytes));
     }
 
     /** Leaves in a directory what was synced, and a random part of the rest. The directory stands for a volume. */

@@ -2,6 +2,7 @@ package io.synod.simulation.disk;
 
 import static io.synod.simulation.disk.SimulatedPath.unwrap;
 
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,6 +24,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.spi.FileSystemProvider;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +56,9 @@ final class SimulatedProvider extends FileSystemProvider {
     public FileChannel newFileChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
             throws IOException {
         Path cached = unwrap(path);
+        if (!system.takesDirect() && options.stream().anyMatch(SimulatedProvider::isDirect)) {
+            throw new IOException("Invalid argument");
+        }
         FileChannel channel;
         if (options.contains(StandardOpenOption.WRITE) || options.contains(StandardOpenOption.APPEND)) {
             channel = medium.write(cached, () -> FileChannel.open(cached, options, attributes));
@@ -64,7 +69,19 @@ final class SimulatedProvider extends FileSystemProvider {
         } else {
             channel = FileChannel.open(cached, options, attributes);
         }
-        return new SimulatedChannel(channel, () -> medium.sync(cached));
+        return new SimulatedChannel(channel, handle(cached, options), options);
+    }
+
+    static boolean isDirect(OpenOption option) {
+        return option.toString().equals("DIRECT");
+    }
+
+    private Medium.Handle handle(Path cached, Set<? extends OpenOption> options) {
+        Medium.Handle file = medium.handle(cached);
+        if (options.contains(StandardOpenOption.TRUNCATE_EXISTING)) {
+            file.truncate(0);
+        }
+        return file;
     }
 
     @Override
@@ -91,7 +108,27 @@ final class SimulatedProvider extends FileSystemProvider {
 
     @Override
     public OutputStream newOutputStream(Path path, OpenOption... options) throws IOException {
-        return medium.write(unwrap(path), () -> Files.newOutputStream(unwrap(path), options));
+        // Unlike a channel, a stream of Jimfs also serves a thread that was interrupted, as the system's does.
+        OutputStream cached = medium.write(unwrap(path), () -> Files.newOutputStream(unwrap(path), options));
+        Set<OpenOption> chosen = options.length == 0 ? Set.of(StandardOpenOption.TRUNCATE_EXISTING) : Set.of(options);
+        Medium.Handle file = handle(unwrap(path), chosen);
+        return new FilterOutputStream(cached) {
+            private long position = chosen.contains(StandardOpenOption.APPEND) ? file.size() : 0;
+
+            @Override
+            public void write(int oneByte) throws IOException {
+                write(new byte[] {(byte) oneByte}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int from, int count) throws IOException {
+                file.write(position, Arrays.copyOfRange(bytes, from, from + count), () -> {
+                    cached.write(bytes, from, count);
+                    return cached;
+                });
+                position += count;
+            }
+        };
     }
 
     @Override
@@ -102,6 +139,12 @@ final class SimulatedProvider extends FileSystemProvider {
     @Override
     public void copy(Path source, Path target, CopyOption... options) throws IOException {
         medium.write(unwrap(target), () -> Files.copy(unwrap(source), unwrap(target), options));
+        if (!Files.isDirectory(target)) {
+            try (InputStream in = newInputStream(target)) {
+                handle(unwrap(target), Set.of(StandardOpenOption.TRUNCATE_EXISTING))
+                        .write(0, in.readAllBytes(), () -> target);
+            }
+        }
     }
 
     @Override

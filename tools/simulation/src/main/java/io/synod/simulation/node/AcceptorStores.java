@@ -2,16 +2,15 @@ package io.synod.simulation.node;
 
 import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.acceptor.state.AcceptorWrite;
-import io.synod.node.acceptor.storage.AcceptorRecords;
 import io.synod.protocol.Ids;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.StorageId;
 import io.synod.role.Write;
 import io.synod.simulation.check.ClusterChecker;
+import io.synod.simulation.failure.Checks;
+import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.reference.DecidedMembers;
 import io.synod.simulation.world.FaultCounters;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -24,17 +23,15 @@ import org.jspecify.annotations.Nullable;
 public final class AcceptorStores {
 
     private final ClusterChecker checker;
+    private final Checks checks;
     private final FaultCounters faults;
     /** The acceptors that form the present log. */
     private Ids founders;
     private final int forgetfulMax;
     private final boolean mayHalt;
-    private final @Nullable SimulatedAcceptorTable[] stores;
+    private final @Nullable AcceptorDisk[] stores;
 
-    /** By acceptor: the product's access to its table, made anew at each start. */
-    private final @Nullable AcceptorRecords[] records;
-
-    /** By acceptor: the id of its store; unknown where it has none, or a commit has failed. */
+    /** By acceptor: the id of its store; unknown where it has none. */
     private final StorageId[] usable;
 
     /** The acceptors whose stores were told to rejoin, and are no members yet. */
@@ -49,34 +46,35 @@ public final class AcceptorStores {
      * @param forgetfulMax how many members may have forgotten what they knew at a time; with fewer than {@code first} a
      *     quorum is always left
      */
-    public AcceptorStores(ClusterChecker checker, FaultCounters faults, int first, int spares, int forgetfulMax) {
+    public AcceptorStores(ClusterChecker checker, Checks checks, FaultCounters faults, int first, int spares,
+            int forgetfulMax) {
         this.checker = checker;
+        this.checks = checks;
         this.faults = faults;
         this.founders = Ids.below(first);
         this.mayHalt = forgetfulMax >= first;
         this.forgetfulMax = forgetfulMax;
-        this.stores = new SimulatedAcceptorTable[first + spares];
-        this.records = new AcceptorRecords[first + spares];
+        this.stores = new AcceptorDisk[first + spares];
         this.usable = new StorageId[first + spares];
         Arrays.fill(usable, StorageId.UNKNOWN);
     }
 
     /** Returns what an acceptor starts with; {@code fresh} is the storage id of a new store if it has none. */
     public AcceptorRecovery start(int acceptor, StorageId fresh) {
-        SimulatedAcceptorTable store = stores[acceptor];
+        AcceptorDisk store = stores[acceptor];
         if (store == null) {
-            store = new SimulatedAcceptorTable(fresh);
+            store = new AcceptorDisk(fresh, new SeededRandom(fresh.random()), checks);
             stores[acceptor] = store;
             usable[acceptor] = fresh;
             rejoining.clear(acceptor);
             checker.storeCreated(acceptor, fresh);
         }
-        records[acceptor] = new AcceptorRecords(store, store.load());
-        return records(acceptor).recovery();
+        checker.acceptorStarted(acceptor);
+        return store.start();
     }
 
     /** The store of an acceptor, which must have one. */
-    public SimulatedAcceptorTable storeOf(int acceptor) {
+    public AcceptorDisk storeOf(int acceptor) {
         return Objects.requireNonNull(stores[acceptor]);
     }
 
@@ -85,12 +83,25 @@ public final class AcceptorStores {
         if (stores[acceptor] == null) {
             return;
         }
-        checker.durable(acceptor, writes);
-        try {
-            records(acceptor).commit(writes);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        stored(acceptor, writes);
+        storeOf(acceptor).commit(writes);
+    }
+
+    /** An acceptor crashes in the middle of a commit. */
+    public void commitTorn(int acceptor, List<Write> writes) {
+        if (stores[acceptor] != null) {
+            stored(acceptor, storeOf(acceptor).breakOff(writes, true));
         }
+    }
+
+    /** A commit fails: the acceptor must not vote before its next start. */
+    public void commitFailed(int acceptor, List<Write> writes) {
+        stored(acceptor, storeOf(acceptor).breakOff(writes, false));
+        checker.commitFailed(acceptor);
+    }
+
+    private void stored(int acceptor, List<Write> writes) {
+        checker.durable(acceptor, writes);
         for (Write write : writes) {
             if (write instanceof AcceptorWrite.ToldToRejoin) {
                 rejoining.set(acceptor);
@@ -100,28 +111,19 @@ public final class AcceptorStores {
         }
     }
 
-    /** Returns the store of an acceptor's present or last life. */
-    public AcceptorRecords records(int acceptor) {
-        return Objects.requireNonNull(records[acceptor]);
-    }
-
     /** Returns the batches in an acceptor's files, also those that were overwritten or trimmed and are not purged. */
     public List<AcceptorWrite.BatchAccepted> inFiles(int acceptor) {
-        SimulatedAcceptorTable store = stores[acceptor];
+        AcceptorDisk store = stores[acceptor];
         return store == null ? List.of() : store.inFiles();
     }
 
-    /** A commit failed: the store is of no use any more. */
-    public void commitFailed(int acceptor) {
-        checker.commitFailed(acceptor);
-        forget(acceptor);
-    }
-
-    /** An acceptor that is down loses its store, if it has one. */
+    /** An acceptor that is down loses its store to damage, if it has one. */
     public void wipe(int acceptor) {
         if (stores[acceptor] != null) {
+            storeOf(acceptor).ruin();
             stores[acceptor] = null;
-            forget(acceptor);
+            usable[acceptor] = StorageId.UNKNOWN;
+            forgot.set(acceptor, founders.contains(acceptor));
             faults.forgotten++;
         }
     }
@@ -132,11 +134,6 @@ public final class AcceptorStores {
         Arrays.fill(stores, null);
         Arrays.fill(usable, StorageId.UNKNOWN);
         forgot.clear();
-    }
-
-    private void forget(int acceptor) {
-        usable[acceptor] = StorageId.UNKNOWN;
-        forgot.set(acceptor, founders.contains(acceptor));
     }
 
     private DecidedMembers members() {

@@ -39,7 +39,7 @@ public record Operator(EventQueue events, SeededRandom random, long nanosMean, L
             return;
         }
         if (host.hasCommitFailed()) {
-            victim.crash(host, true, nanosMean);
+            victim.crash(host, false, nanosMean);
         } else if (acceptor.view(host.localNanos()).status() == AcceptorBeacon.Status.OUT) {
             tellToRejoin(host);
         }

@@ -37,7 +37,7 @@ public final class Host implements Storage, DatagramSink, OutputSink {
 
         void send(Packet packet);
 
-        /** Whether a commit of this host may fail, so that its store is lost. */
+        /** Whether a commit of this host may fail. */
         default boolean mayFail(Host host) {
             return false;
         }
@@ -191,9 +191,8 @@ public final class Host implements Storage, DatagramSink, OutputSink {
 
     /** Ends the node at once; what is not durable is lost. */
     public void crash() {
-        List<Write> left = disk.isMemory() ? List.of() : disk.torn(committing);
-        if (!left.isEmpty()) {
-            observer.durable(this, left);
+        if (!committing.isEmpty()) {
+            observer.commitTorn(this, committing);
         }
         end();
     }
@@ -345,16 +344,14 @@ public final class Host implements Storage, DatagramSink, OutputSink {
     }
 
     private void endCommit(long number, boolean fails) {
-        List<Write> written = fails ? disk.torn(committing) : committing;
+        List<Write> written = committing;
         committing = List.of();
-        if (!written.isEmpty()) {
-            observer.durable(this, written);
-        }
         if (fails) {
             commitFailed = true;
-            observer.commitFailed(this);
+            observer.commitFailed(this, written);
             execute((now, effects) -> node().commitFailed(number, new java.io.IOException("sync failed"), now));
         } else {
+            observer.durable(this, written);
             committedNumber = number;
             wakeSoon();
         }

@@ -18,8 +18,11 @@ public interface HostObserver {
     /** Writes have become durable, in this order; on volatile storage until the next crash. */
     default void durable(Host host, List<Write> writes) {}
 
-    /** A commit has failed; the node is about to be told. */
-    default void commitFailed(Host host) {}
+    /** The host crashes in the middle of a commit. */
+    default void commitTorn(Host host, List<Write> writes) {}
+
+    /** A commit fails; the node is about to be told. */
+    default void commitFailed(Host host, List<Write> writes) {}
 
     /** The host has crashed or stopped. */
     default void down(Host host) {}

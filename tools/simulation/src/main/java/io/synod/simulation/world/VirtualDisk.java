@@ -2,12 +2,8 @@ package io.synod.simulation.world;
 
 import io.synod.simulation.option.DiskOptions;
 import io.synod.simulation.random.SeededRandom;
-import java.util.List;
 
-/**
- * Decides when a host's group commits become durable, and what a crash leaves of the commit in progress: a prefix of
- * its writes, since recovery cuts a torn tail.
- */
+/** Decides when a host's group commits become durable, and which of them fail. */
 public final class VirtualDisk {
 
     private static final long SLOW_NANOS_MAX = 10_000_000_000L;
@@ -65,11 +61,6 @@ public final class VirtualDisk {
             counts.failedCommits++;
         }
         return fails;
-    }
-
-    /** Returns what a crash leaves of the writes of a commit in progress. */
-    public <T> List<T> torn(List<T> writes) {
-        return random.chance(0.5) ? List.of() : writes.subList(0, random.between(0, writes.size()));
     }
 
     /** From now on it is neither slow nor failing. */

@@ -95,7 +95,7 @@ class DurableFilesTests {
     @Test
     void whatIsNotSyncedMayBeLostOrTorn() throws IOException {
         assertThat(cutAtEachStep(at -> Files.writeString(at.resolve("a/f"), "older")).after)
-                .containsOnly("a/f=old", "a/f=olde", "a/f=older");
+                .containsOnly("a/f=o", "a/f=ol", "a/f=old", "a/f=olde", "a/f=older");
         assertThat(cutAtEachStep(at -> Files.delete(at.resolve("a/f"))).after).containsOnly("a/f=old", "");
         assertThat(cutAtEachStep(at -> Files.createLink(at.resolve("b/f"), at.resolve("a/f"))).after)
                 .containsOnly("a/f=old", "a/f=old b/f=old");

@@ -19,7 +19,8 @@ class AcceptorStoresTests {
 
     private final ClusterChecker checker = new ClusterChecker(new ClusterLayout(ACCEPTORS, 1, 1, false),
             Quorums.majority(ACCEPTORS), 0, 1, 1, new Checks());
-    private final AcceptorStores stores = new AcceptorStores(checker, new FaultCounters(), ACCEPTORS, 0, ACCEPTORS);
+    private final AcceptorStores stores =
+            new AcceptorStores(checker, new Checks(), new FaultCounters(), ACCEPTORS, 0, ACCEPTORS);
 
     @Test
     void anAcceptorThatFormsTheLogWithItsNewStoreNeedNotRejoin() {
