@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.synod.answer.Sickness;
 import io.synod.boot.config.ClientServices;
+import io.synod.boot.logging.LineCounts;
 import io.synod.boot.observability.HelpTexts;
 import io.synod.boot.observability.Meters;
 import io.synod.boot.observability.NodeHealth;
@@ -47,6 +48,11 @@ class NodeObservabilityConfiguration {
     @Bean
     NodeMetrics nodeMetrics(ServerNode node) {
         return new NodeMetrics(node.core(), node.transport().endpoint());
+    }
+
+    @Bean
+    MeterBinder loggingMetrics() {
+        return LineCounts.OF_PROCESS;
     }
 
     @Bean

@@ -1,5 +1,7 @@
 package io.synod.boot.config;
 
+import io.synod.boot.logging.ServiceLogging;
+import io.synod.boot.logging.StandardError;
 import io.synod.cluster.property.ConfigurationException;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,19 +29,20 @@ public final class ServiceRunner {
      */
     public static void run(Class<?> application, String... arguments) {
         if (isCommand(arguments)) {
-            System.err.println(
+            StandardError.println(
                     "synod: this jar is a service, which takes only --PROPERTY=VALUE; for the command run: ./synod "
                             + String.join(" ", arguments));
             System.exit(WRONG_COMMAND_LINE);
         }
-        start(application, arguments);
+        start(application, ServiceLogging.install(), arguments);
     }
 
-    private static void start(Class<?> application, String... arguments) {
+    private static void start(Class<?> application, ServiceLogging logging, String... arguments) {
         SpringApplication spring = new SpringApplication(application);
         spring.setMainApplicationClass(application);
+        spring.addListeners(logging);
         spring.addInitializers(context -> context.getBeanFactory().registerSingleton("restart",
-                restartOf(context, application, arguments)));
+                restartOf(context, application, logging, arguments)));
         try {
             spring.run(arguments);
         } catch (RuntimeException failure) {
@@ -51,14 +54,14 @@ public final class ServiceRunner {
     }
 
     private static Restart restartOf(ConfigurableApplicationContext context, Class<?> application,
-            String... arguments) {
+            ServiceLogging logging, String... arguments) {
         AtomicBoolean begun = new AtomicBoolean();
         return between -> {
             if (begun.compareAndSet(false, true)) {
                 // This thread alone keeps the process alive meanwhile. The caller's class loader ends with the web
                 // server.
                 Thread thread = Thread.ofPlatform().name("restart").daemon(false).inheritInheritableThreadLocals(false)
-                        .unstarted(() -> restart(context, between, application, arguments));
+                        .unstarted(() -> restart(context, between, application, logging, arguments));
                 thread.setContextClassLoader(application.getClassLoader());
                 thread.start();
             }
@@ -66,15 +69,15 @@ public final class ServiceRunner {
     }
 
     private static void restart(ConfigurableApplicationContext context, Restart.Work between, Class<?> application,
-            String... arguments) {
+            ServiceLogging logging, String... arguments) {
         context.close();
         try {
             between.run();
         } catch (IOException | RuntimeException e) {
-            System.err.println("The restart could not be prepared: " + e);
+            StandardError.println("The restart could not be prepared: " + e);
         }
         try {
-            start(application, arguments);
+            start(application, logging, arguments);
         } catch (RuntimeException _) {
             // Spring has reported the failure.
             System.exit(FAILED);

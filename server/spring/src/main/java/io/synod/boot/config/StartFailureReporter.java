@@ -4,6 +4,7 @@ import static io.synod.cluster.property.PaxosProperties.ID;
 import static io.synod.cluster.property.PaxosProperties.PORT;
 import static io.synod.cluster.property.PaxosProperties.ROLE;
 
+import io.synod.boot.logging.StandardError;
 import io.synod.cluster.ClusterAddresses;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PropertyValues;
@@ -38,7 +39,7 @@ record StartFailureReporter(@Nullable ConfigurableApplicationContext context) im
         if (line == null) {
             return false;
         }
-        System.err.println("Cannot start: " + line.replaceAll("\\s*\\R\\s*", " "));
+        StandardError.println("Cannot start: " + line.replaceAll("\\s*\\R\\s*", " "));
         return true;
     }
 
