@@ -171,7 +171,7 @@ class MembersIT {
     private void requireRemoved(ProcessCluster cluster, String replica) {
         Await.until(replica + " is not ready", Duration.ofSeconds(30),
                 () -> cluster.get(replica, "/actuator/health/readiness").status() == 503);
-        assertThat(cluster.log(replica)).contains("it was removed");
+        cluster.awaitLogged(replica, "it was removed");
         assertThat(cluster.get(replica, "/api/position").status()).isEqualTo(503);
         for (Synod.Result refused : List.of(cluster.synod().run("tail", "--learner", "0"),
                 cluster.synod().run("backup", "--learner", "0", directory.resolve("backup").toString()))) {

@@ -113,7 +113,7 @@ class RejoinIT {
         cluster.awaitAcceptor(service, "OUT");
         String command = "./synod rejoin acceptor " + service.charAt(service.length() - 1);
         assertThat(cluster.get(service, "/actuator/health").text()).contains("stays out").contains(command);
-        assertThat(cluster.log(service)).contains("stays out").contains(command);
+        cluster.awaitLogged(service, "stays out", command);
     }
 
     private static void rejoin(ProcessCluster cluster, String service) {

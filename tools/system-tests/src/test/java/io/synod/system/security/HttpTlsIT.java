@@ -54,7 +54,8 @@ class HttpTlsIT {
             cluster.synod().run("start", "learner", "2").requireOk();
             Await.until("learner-1 has all", SOON,
                     () -> role(guarded, cluster, "learner-1", "learner", "values") >= feed.lines());
-            assertThat(cluster.log("learner-1")).contains("Took instances").doesNotContain("answers 401");
+            cluster.awaitLogged("learner-1", "Took instances");
+            assertThat(cluster.log("learner-1")).doesNotContain("answers 401");
 
             String[] tail = {"tail", "--from", "earliest", "--learner", "1"};
             assertThat(cluster.synod().run(tail).requireOk().out()).endsWith("\t" + feed.lines() + "\n");

@@ -135,7 +135,7 @@ class StorageFaultsIT {
             write(cluster, feed);
             volume.fill(BYTES_LEFT);
             Await.until("the acceptor knows", SOON, () -> isNearlyFull(cluster));
-            assertThat(cluster.log(HARMED)).contains("The disk is nearly full");
+            cluster.awaitLogged(HARMED, "The disk is nearly full");
             write(cluster, feed);
 
             cluster.kill("acceptor-0");
@@ -147,7 +147,7 @@ class StorageFaultsIT {
             volume.free();
             Await.until("the acceptor knows", SOON, () -> !isNearlyFull(cluster));
             write(cluster, feed);
-            assertThat(cluster.log(HARMED)).contains("There is room on the disk again");
+            cluster.awaitLogged(HARMED, "There is room on the disk again");
             requireAll(cluster, feed);
         }
 
@@ -187,7 +187,7 @@ class StorageFaultsIT {
             write(cluster, feed);
             cluster.awaitAcceptor(HARMED, "OUT");
             assertThat(cluster.get(HARMED, "/actuator/health/liveness").status()).isEqualTo(503);
-            assertThat(cluster.log(HARMED)).contains("failed, and the acceptor votes no more");
+            cluster.awaitLogged(HARMED, "failed, and the acceptor votes no more");
             write(cluster, feed);
             feed.end().requireOk();
             Logs.requireEachLineOnceInOrder(cluster, LEARNERS, feed.lines());

@@ -321,6 +321,12 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
+    /** Waits until a process's log has all the texts. A line is written a moment after the event that it tells of. */
+    public void awaitLogged(String service, String... texts) {
+        Await.until(service + " logs " + List.of(texts), Duration.ofSeconds(30),
+                () -> List.of(texts).stream().allMatch(log(service)::contains), () -> log(service));
+    }
+
     /** Returns the lines of all logs that tell of an exception, each with its process. */
     public List<String> exceptionsLogged() {
         List<String> lines = new ArrayList<>();
