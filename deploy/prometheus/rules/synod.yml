@@ -76,6 +76,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} pauses again and again, lately for {{ $value | humanizeDuration }}"
 
+      - alert: SynodLogOutputBlocked
+        expr: paxos_logging_waiting_lines > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} log lines of {{ $labels.instance }} wait for an output that is blocked or too slow"
+
+      - alert: SynodLogLinesDropped
+        expr: increase(paxos_logging_dropped_lines_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has dropped log lines of the kind {{ $labels.kind }}"
+
       # The first part waits for a minute. Of a small disk more than a tenth is free when a service there stops taking anything new.
       # A busy one fills the rest within seconds, so the other parts do not wait.
       # Other Spring applications publish disk_free_bytes too, so the first part also asks for a metric of Synod.

@@ -713,3 +713,28 @@ tests:
         exp_alerts:
           - exp_labels: {severity: "warning", consumer: "billing"}
             exp_annotations: {summary: "billing has left 3 of its values unhandled"}
+
+  # A line that waits during one scrape raises no alert, and a blocked output raises one before any line is dropped.
+  - interval: 1m
+    input_series:
+      - series: 'paxos_logging_waiting_lines{instance="replica-0"}'
+        values: '0 3 0 0 40x4 4096x4'
+      - series: 'paxos_logging_dropped_lines_total{instance="replica-0", kind="audit"}'
+        values: '0x9 5x3'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: SynodLogOutputBlocked
+        exp_alerts: []
+      - eval_time: 7m
+        alertname: SynodLogOutputBlocked
+        exp_alerts:
+          - exp_labels: {severity: "warning", instance: "replica-0"}
+            exp_annotations: {summary: "40 log lines of replica-0 wait for an output that is blocked or too slow"}
+      - eval_time: 7m
+        alertname: SynodLogLinesDropped
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: SynodLogLinesDropped
+        exp_alerts:
+          - exp_labels: {severity: "warning", instance: "replica-0", kind: "audit"}
+            exp_annotations: {summary: "replica-0 has dropped log lines of the kind audit"}

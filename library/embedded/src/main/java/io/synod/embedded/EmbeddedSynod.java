@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  * try (Synod synod = EmbeddedSynod.member(1, "a:7500,b:7500,c:7500").directory(dir).keyFile(keys).start()) { ... }
  * }</pre>
  *
- * <p>The replica writes diagnostic messages through {@link System.Logger}, under {@code io.synod}. Any thread may call
- * the methods of this class.
+ * <p>The replica writes diagnostic messages through {@link System.Logger}, under {@code io.synod}, on its own threads.
+ * The replica stops while the application's logging blocks, so that logging needs a queue that drops lines when it is
+ * full. Any thread may call the methods of this class.
  */
 public final class EmbeddedSynod {
 
