@@ -68,7 +68,7 @@ class AcceptorConfigurationTests {
                 logs.add(view.logId());
                 assertThat(Objects.requireNonNull(
                         context.getBean("storageHealthIndicator", HealthIndicator.class).health()).getDetails())
-                        .containsEntry("engine", "rocksdb").containsEntry("directory", temporary.toString())
+                        .containsEntry("engine", "wal").containsEntry("directory", temporary.toString())
                         .containsKeys("freeBytes", "usedBytes");
             });
         }

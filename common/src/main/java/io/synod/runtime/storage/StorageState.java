@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A description of a store.
  *
- * @param engine the name of the engine
+ * @param engine {@code wal} for an acceptor, {@code rocksdb} for a learner, or {@code memory}
  * @param directory the store's directory; null for a store in memory
  * @param usedBytes the size of its files; 0 for a store in memory
  * @param freeBytes the free space on the disk of its directory; {@link Long#MAX_VALUE} for a store in memory

@@ -25,6 +25,8 @@ class AcceptedBatchesTests {
         private final TreeMap<Long, AcceptedEntry> entries = new TreeMap<>();
         private long durable;
         private int reads;
+        private int blockBytes = 1;
+        private boolean isFull;
 
         void put(Accepted accepted) {
             written.add(() -> {
@@ -46,7 +48,12 @@ class AcceptedBatchesTests {
 
         @Override
         public AcceptedPages atStart() {
-            return new AcceptedPages();
+            return new AcceptedPages(blockBytes);
+        }
+
+        @Override
+        public boolean isFull() {
+            return isFull;
         }
 
         @Override
@@ -225,6 +232,53 @@ class AcceptedBatchesTests {
         assertThat(batches.halfFullPoint()).isEqualTo(1);
         assertThat(batches.hasRoom(2, 0)).isTrue();
         batches.diskLow(false);
+        assertThat(batches.isNearlyFull()).isFalse();
+    }
+
+    @Test
+    void theStoresPaddingCountsTowardsTheLimit() {
+        int block = 4 << 10;
+        SlowStore store = new SlowStore();
+        store.blockBytes = block;
+        AcceptedBatches batches = new AcceptedBatches(100, 8 * block, 0, store, 1 << 20);
+        batches.put(accepted(1, 1, 0));
+        batches.put(accepted(2, 1, block - OVERHEAD));
+        assertThat(batches.bytes()).isEqualTo(2 * block);
+        batches.put(accepted(2, 2, block - OVERHEAD + 1));
+        assertThat(batches.bytes()).isEqualTo(3 * block);
+        for (long instance = 3; instance <= 6; instance++) {
+            batches.put(accepted(instance, 2, 1));
+        }
+        assertThat(batches.hasRoom(7, block - OVERHEAD)).isTrue();
+        assertThat(batches.hasRoom(7, block - OVERHEAD + 1)).isFalse();
+        assertThat(batches.halfFullPoint()).isEqualTo(2);
+
+        batches.put(accepted(7, 2, 1));
+        assertThat(batches.used()).isEqualTo(1);
+        assertThat(batches.hasRoom(8, 0)).isFalse();
+        batches.trim(2);
+        assertThat(batches.bytes()).isEqualTo(5 * block);
+        assertThat(batches.hasRoom(8, 0)).isTrue();
+    }
+
+    /** A new leader must be able to finish the instances that were begun, or no trim could give room back. */
+    @Test
+    void aFullStoreRefusesOnlyNewInstancesAndAsksForATrim() {
+        SlowStore store = new SlowStore();
+        AcceptedBatches batches = new AcceptedBatches(100, 1 << 20, 0, store, 1 << 20);
+        batches.put(accepted(2, 1, 10));
+
+        store.isFull = true;
+        assertThat(batches.hasRoom(3, 0)).isFalse();
+        assertThat(batches.hasRoom(2, 10)).isTrue();
+        assertThat(batches.hasRoom(1, 10)).isTrue();
+        assertThat(batches.isDiskNearlyFull()).isTrue();
+        assertThat(batches.isNearlyFull()).isTrue();
+        assertThat(batches.used()).isEqualTo(1);
+        assertThat(batches.halfFullPoint()).isEqualTo(2);
+
+        store.isFull = false;
+        assertThat(batches.hasRoom(3, 0)).isTrue();
         assertThat(batches.isNearlyFull()).isFalse();
     }
 

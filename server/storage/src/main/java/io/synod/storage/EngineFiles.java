@@ -182,8 +182,8 @@ public final class EngineFiles {
     }
 
     /**
-     * A reused log has other headers, and RocksDB stops at its first bad record. A log whose first page never reached
-     * the disk does not show which headers it has.
+     * An old acceptor's log is reused: it has other headers, and RocksDB stops at its first bad record. A log whose
+     * first page never reached the disk does not show which headers it has.
      */
     private static boolean mayBeReused(ByteBuffer firstBlock) {
         return firstBlock.get(TYPE_AT) == 0 || !hasPlainType(firstBlock, 0);

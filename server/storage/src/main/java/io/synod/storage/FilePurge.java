@@ -3,6 +3,7 @@ package io.synod.storage;
 import io.synod.file.StoreFiles;
 import io.synod.protocol.InstanceRanges.Range;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,8 @@ public final class FilePurge {
 
     /** A step leaves this much of the disk to the commits that go on meanwhile. */
     private static final long SPARE_BYTES = 16 << 20;
+    /** The process must be able to open this many files, for a flush and a compaction that may follow. */
+    private static final int SPARE_DESCRIPTORS = 32;
     private static final long POLL_MILLIS = 10;
     /** No store has a record of this name. Its deletion gives a flush something to write. */
     private static final byte[] NO_RECORD = "purge".getBytes(StandardCharsets.US_ASCII);
@@ -50,7 +53,6 @@ public final class FilePurge {
     private final RocksDB db;
     private final Path directory;
     private final List<ColumnFamilyHandle> families;
-    private final boolean reusesLogs;
     private final SortedFiles sortedFiles;
     private volatile LongSupplier freeBytes;
     private final CompactRangeOptions merging = new CompactRangeOptions().setExclusiveManualCompaction(false);
@@ -59,12 +61,10 @@ public final class FilePurge {
     private volatile boolean stopped;
     private long rewrittenBytes;
 
-    FilePurge(RocksDB db, Path directory, List<ColumnFamilyHandle> families, boolean reusesLogs,
-            SortedFiles sortedFiles) {
+    FilePurge(RocksDB db, Path directory, List<ColumnFamilyHandle> families, SortedFiles sortedFiles) {
         this.db = db;
         this.directory = directory;
         this.families = families;
-        this.reusesLogs = reusesLogs;
         this.sortedFiles = sortedFiles;
         this.freeBytes = directory.toFile()::getUsableSpace;
         // A compaction can be canceled only if its options had the flag when it began.
@@ -181,15 +181,6 @@ public final class FilePurge {
         return false;
     }
 
-    /** Returns whether a family has a record below a key that is not deleted. */
-    public boolean hasRecordBelow(ColumnFamilyHandle family, long first) throws RocksDBException {
-        try (ReadOptions once = new ReadOptions().setFillCache(false);
-                RocksIterator iterator = db.newIterator(family, once)) {
-            iterator.seekToFirst();
-            return isAtMost(iterator, first - 1);
-        }
-    }
-
     /** Merges the files that overlap, and joins the small files that earlier purges have flushed. */
     public void merge(ColumnFamilyHandle family) throws RocksDBException, IOException, InterruptedException {
         for (FileSpan run : FileSpan.smallRuns(flatten(family))) {
@@ -235,16 +226,7 @@ public final class FilePurge {
         List<Path> logs = ownFiles(".log");
         beginNextLog();
         while (logs.stream().anyMatch(Files::exists)) {
-            if (reusesLogs) {
-                // A file that waits for its reuse loses its name only when it becomes the next log.
-                beginNextLog();
-            } else {
-                awaitDeletion();
-            }
-        }
-        if (reusesLogs) {
-            // RocksDB cuts off the former contents of a reused file when it leaves the file.
-            beginNextLog();
+            awaitDeletion();
         }
     }
 
@@ -351,8 +333,23 @@ public final class FilePurge {
             throw new IOException("the disk of " + directory + " has " + free + " bytes free, and the next step of"
                     + " the erasure or repair needs " + (bytes + SPARE_BYTES));
         }
-        if (!LogRotation.hasSpareDescriptors(directory)) {
+        if (!hasSpareDescriptors()) {
             throw new IOException("the process cannot open enough files in " + directory + " for an erasure or repair");
+        }
+    }
+
+    private boolean hasSpareDescriptors() {
+        return canOpen(directory.resolve("CURRENT"), SPARE_DESCRIPTORS)
+                // The scrub needs a flush to bring back a CURRENT that is missing.
+                || canOpen(directory.resolve("IDENTITY"), SPARE_DESCRIPTORS);
+    }
+
+    /** Returns whether a file can be open this many times at once. */
+    private static boolean canOpen(Path file, int times) {
+        try (FileChannel channel = FileChannel.open(file)) {
+            return channel.isOpen() && (times == 1 || canOpen(file, times - 1));
+        } catch (IOException e) {
+            return false;
         }
     }
 

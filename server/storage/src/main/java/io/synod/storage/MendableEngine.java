@@ -178,7 +178,7 @@ public final class MendableEngine implements AutoCloseable {
      */
     public long mendOwnFiles() throws IOException, InterruptedException {
         long bytes = use("cannot check its MANIFEST", StartCheck::repairManifest);
-        if (!use("cannot check its state", engine -> damageOf(engine, 0)).isEmpty()) {
+        if (!use("cannot check its state", engine -> damageOfState(engine)).isEmpty()) {
             reopen();
         }
         if (mayReopen) {
@@ -188,11 +188,11 @@ public final class MendableEngine implements AutoCloseable {
                 .mapToLong(ListedFile::bytes).sum();
     }
 
-    static String damageOf(RocksEngine engine, int family) throws IOException, RocksDBException {
-        for (ListedFile file : ListedFile.of(engine, family)) {
+    private static String damageOfState(RocksEngine engine) throws IOException, RocksDBException {
+        for (ListedFile file : ListedFile.of(engine, 0)) {
             String damage = file.damage();
             // A merge may have deleted the file meanwhile.
-            if (!damage.isEmpty() && ListedFile.of(engine, family).contains(file)) {
+            if (!damage.isEmpty() && ListedFile.of(engine, 0).contains(file)) {
                 return damage;
             }
         }
@@ -242,7 +242,7 @@ public final class MendableEngine implements AutoCloseable {
                 // An engine that could not be opened again is better left open.
                 var unused = StartCheck.requireSoundManifest(engine);
                 List<Replacement> all = new ArrayList<>(replacements);
-                String damage = damageOf(engine, 0);
+                String damage = damageOfState(engine);
                 if (!damage.isEmpty()) {
                     logger.warn("The store's state is written anew from memory: {}", damage);
                     state.writeTo(ofState);

@@ -50,7 +50,7 @@ final class Replacement implements AutoCloseable {
         open.put(key, value);
         highestKey = key;
         bytes += value.length;
-        if (bytes >= RocksEngine.Sizes.USUAL.memtableBytes()) {
+        if (bytes >= RocksEngine.MEMTABLE_BYTES) {
             finish();
         }
     }

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,15 +32,14 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * Wraps RocksDB for the stores of roles. The first column family holds the state records, among them the store's
- * identity and the mark of the last commit; a store adds other families as it needs them. A commit is one batch, synced
- * in the write-ahead log. An acceptor's log files are reused, so that a sync need not wait for a file to grow. Reuse
- * needs point-in-time recovery, which cuts the log at the first unreadable record; {@link StoreDirectory#reached} tells
- * a torn log from a damaged log, and a file beside the engine's directory names the last synced commit.
+ * Wraps RocksDB for a learner's store, and reads an acceptor's store of an earlier format. The first column family
+ * holds the state records, among them the store's identity and the mark of the last commit; a store adds other families
+ * as it needs them. A commit is one batch, synced in the write-ahead log. Point-in-time recovery cuts the log at the
+ * first unreadable record; {@link StoreDirectory#reached} tells a torn log from a damaged log, and a file beside the
+ * engine's directory names the last synced commit.
  *
- * <p>A learner's log files are not reused, because a learner {@linkplain #addSorted adds SST files}. Such a file takes
- * a sequence number that the write-ahead log skips, and a recovery of reused files may take that gap for the end of the
- * log (<a href="https://github.com/facebook/rocksdb/pull/12918">RocksDB's pull request 12918</a>).
+ * <p>An old acceptor reused its log files. RocksDB knows such a file by the types of its records, and needs no option
+ * to read it but point-in-time recovery, which ends at the first record of the file's former use.
  *
  * <p>One thread commits. Other threads may read, flush, purge and delete files meanwhile, and must finish before
  * {@link #close}.
@@ -53,20 +51,8 @@ public final class RocksEngine implements AutoCloseable {
     /** The record that holds the mark of the last commit ({@link CommitTag#mark}). */
     public static final byte[] COMMIT = name("commit");
 
-    /**
-     * The sizes of the engine's blocks and memtables.
-     *
-     * @param blockBytes how many bytes of an SST file are read together. The engine holds a few bytes in memory for
-     *     each block
-     * @param memtableBytes how many bytes stay in memory before they go to an SST file, and so about how many bytes a
-     *     start has to replay
-     * @param memtablesMax how many memtables may be in memory, including those that are being written to SST files
-     */
-    public record Sizes(int blockBytes, long memtableBytes, int memtablesMax) {
-
-        /** These sizes suit reads of single records. */
-        public static final Sizes USUAL = new Sizes(4 << 10, 16 << 20, 3);
-    }
+    /** This many bytes stay in memory before they go to an SST file, so a start replays about as many. */
+    static final long MEMTABLE_BYTES = 16 << 20;
 
     /** The purpose for which an engine is opened. */
     enum Purpose {
@@ -85,8 +71,10 @@ public final class RocksEngine implements AutoCloseable {
 
     private static final Logger logger = Logger.of(RocksEngine.class);
 
-    private static final int LOGS_RECYCLED = 2;
-
+    /** So many bytes of an SST file are read together, which suits reads of single records. */
+    private static final int BLOCK_BYTES = 4 << 10;
+    /** This count includes the memtables that are being written to SST files. */
+    private static final int MEMTABLES_MAX = 3;
     /** The index of a file has a whole key only for one of so many blocks, and differences for the others. */
     private static final int INDEX_RESTART_INTERVAL = 16;
     /** Each flush adds to RocksDB's list of files, and a start reads the whole list. At this size it is rewritten. */
@@ -100,11 +88,8 @@ public final class RocksEngine implements AutoCloseable {
 
     private final Path directory;
     private final StoreIdentity identity;
-    private final String syncActivity;
     /** The mark is null if the engine is open only for reading. */
     private final @Nullable SyncedMark mark;
-    /** The rotation is null if the engine does not reuse its log files. */
-    private final @Nullable LogRotation rotation;
     private final DBOptions options;
     private final ColumnFamilyOptions familyOptions;
     private final WriteOptions synced = new WriteOptions().setSync(true);
@@ -116,11 +101,10 @@ public final class RocksEngine implements AutoCloseable {
     private @Nullable FlushWatch flushWatch;
     private long begun;
 
-    private RocksEngine(Path directory, StoreIdentity identity, Purpose purpose, Checks checks, Sizes sizes,
-            List<byte[]> names) throws RocksDBException, IOException {
+    private RocksEngine(Path directory, StoreIdentity identity, Purpose purpose, Checks checks, List<byte[]> names)
+            throws RocksDBException, IOException {
         this.directory = directory;
         this.identity = identity;
-        syncActivity = identity.role().name().toLowerCase(Locale.ROOT) + "'s sync";
         boolean create = purpose == Purpose.MAKE;
         mark = purpose == Purpose.READ ? null
                 : SyncedMark.open(directory.resolveSibling(SyncedMark.FILE), identity.tag());
@@ -128,7 +112,6 @@ public final class RocksEngine implements AutoCloseable {
         options = new DBOptions().setCreateIfMissing(create).setCreateMissingColumnFamilies(create)
                 .setErrorIfExists(create).setParanoidChecks(checks != Checks.LENIENT)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
-                .setRecycleLogFileNum(identity.role() == RoleType.ACCEPTOR ? LOGS_RECYCLED : 0)
                 .setAtomicFlush(true).setMaxManifestFileSize(MANIFEST_BYTES_MAX)
                 .setWritableFileMaxBufferSize(steps.bytes()).setBytesPerSync(steps.bytes())
                 .setStrictBytesPerSync(steps.awaitsEach())
@@ -137,7 +120,7 @@ public final class RocksEngine implements AutoCloseable {
                 .setStatsDumpPeriodSec(0).setStatsPersistPeriodSec(0)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2);
         if (identity.role() == RoleType.LEARNER) {
-            // With a bound, RocksDB opens most files only when they are read. Trims bound an acceptor's files.
+            // With a bound, RocksDB opens most files only when they are read. An old acceptor has few files.
             options.setMaxOpenFiles(FileBudget.ofThisProcess().sortedFiles()).setTableCacheNumshardbits(2)
                     .setSkipStatsUpdateOnDbOpen(true);
         }
@@ -147,12 +130,12 @@ public final class RocksEngine implements AutoCloseable {
         }
         // Compression is off: it slows reads (decision 43), and commit marks must be found in the files.
         familyOptions = new ColumnFamilyOptions().setCompressionType(CompressionType.NO_COMPRESSION)
-                .setTableFormatConfig(EngineVersion.portableTables().setBlockSize(sizes.blockBytes())
+                .setTableFormatConfig(EngineVersion.portableTables().setBlockSize(BLOCK_BYTES)
                         .setIndexBlockRestartInterval(INDEX_RESTART_INTERVAL))
-                .setWriteBufferSize(sizes.memtableBytes())
+                .setWriteBufferSize(MEMTABLE_BYTES)
                 // An erasure rewrites whole files, so a merge makes none that is larger than a flush would.
-                .setTargetFileSizeBase(sizes.memtableBytes())
-                .setMaxWriteBufferNumber(sizes.memtablesMax());
+                .setTargetFileSizeBase(MEMTABLE_BYTES)
+                .setMaxWriteBufferNumber(MEMTABLES_MAX);
         if (checks == Checks.LENIENT) {
             // Commits must not wait for a compaction that cannot succeed.
             familyOptions.setLevel0SlowdownWritesTrigger(Integer.MAX_VALUE)
@@ -171,10 +154,7 @@ public final class RocksEngine implements AutoCloseable {
             closeOptions();
             throw e;
         }
-        rotation = options.recycleLogFileNum() > 0
-                ? new LogRotation(new LogGrowth(directory)::hasGrown, () -> LogRotation.isHarmless(db, directory))
-                : null;
-        purge = new FilePurge(db, directory, families, rotation != null, sortedFiles);
+        purge = new FilePurge(db, directory, families, sortedFiles);
     }
 
     private static byte[] name(String name) {
@@ -184,8 +164,7 @@ public final class RocksEngine implements AutoCloseable {
     /** Creates an empty engine that records the store's identity, and closes the engine. */
     public static void make(Path directory, StoreIdentity identity, byte[]... families) throws IOException {
         NativeCode.load(null);
-        try (RocksEngine engine = new RocksEngine(directory, identity, Purpose.MAKE, Checks.EVERY_FILE, Sizes.USUAL,
-                List.of(families));
+        try (RocksEngine engine = new RocksEngine(directory, identity, Purpose.MAKE, Checks.EVERY_FILE, List.of(families));
                 WriteBatch batch = new WriteBatch()) {
             engine.begin(0, batch);
             batch.put(engine.family(0), IDENTITY, record(identity));
@@ -204,25 +183,24 @@ public final class RocksEngine implements AutoCloseable {
      *
      * @param families the names of the column families after the first, as they were given when the engine was created
      */
-    public static RocksEngine open(Path directory, StoreIdentity identity, Sizes sizes, byte[]... families)
-            throws IOException {
+    public static RocksEngine open(Path directory, StoreIdentity identity, byte[]... families) throws IOException {
         SortedFiles.deleteLeftovers(directory);
-        return open(directory, identity, Purpose.USE, Checks.EVERY_FILE, sizes, List.of(families));
+        return open(directory, identity, Purpose.USE, Checks.EVERY_FILE, List.of(families));
     }
 
     /** Opens an engine as {@link #open} does, but changes none of its files and takes no commits. */
     public static RocksEngine openToRead(Path directory, StoreIdentity identity, byte[]... families)
             throws IOException {
-        return open(directory, identity, Purpose.READ, Checks.EVERY_FILE, Sizes.USUAL, List.of(families));
+        return open(directory, identity, Purpose.READ, Checks.EVERY_FILE, List.of(families));
     }
 
-    static RocksEngine open(Path directory, StoreIdentity identity, Purpose purpose, Checks checks, Sizes sizes,
+    static RocksEngine open(Path directory, StoreIdentity identity, Purpose purpose, Checks checks,
             List<byte[]> families) throws IOException {
         NativeCode.load(null);
         EngineVersion.running().requireKnownFormats(directory);
         EngineFiles.requireOpenable(directory);
         try {
-            RocksEngine engine = new RocksEngine(directory, identity, purpose, checks, sizes, families);
+            RocksEngine engine = new RocksEngine(directory, identity, purpose, checks, families);
             engine.requireIdentity();
             if (checks == Checks.EVERY_FILE) {
                 engine.requireSortedFiles();
@@ -255,7 +233,7 @@ public final class RocksEngine implements AutoCloseable {
         NativeCode.load(null);
         EngineFiles.requireOpenable(directory);
         try (Options usual = new Options();
-                RocksEngine engine = open(directory, former, Sizes.USUAL,
+                RocksEngine engine = open(directory, former,
                         RocksDB.listColumnFamilies(usual, directory.toString()).stream()
                                 .filter(name -> !Arrays.equals(name, RocksDB.DEFAULT_COLUMN_FAMILY))
                                 .toArray(byte[][]::new))) {
@@ -364,16 +342,8 @@ public final class RocksEngine implements AutoCloseable {
         long begunNanos = System.nanoTime();
         db.write(synced, batch);
         long syncedNanos = System.nanoTime();
-        Activities.recordIfSlow(syncActivity, syncedNanos - begunNanos);
+        Activities.recordIfSlow("learner's sync", syncedNanos - begunNanos);
         Objects.requireNonNull(mark).set(begun);
-        if (rotation != null && rotation.isDueAfter(batch.getDataSize())) {
-            try {
-                flushIfLarge(family(0), 0);
-            } catch (RocksDBException e) {
-                // This commit is durable all the same. If the engine has failed, the next commit reports the cause.
-                logger.warn("RocksDB could not begin its next log file in {}: {}", db.getName(), e.toString());
-            }
-        }
         Activities.recordIfSlow("work after a sync", System.nanoTime() - syncedNanos);
     }
 
@@ -382,13 +352,9 @@ public final class RocksEngine implements AutoCloseable {
      * commit that refers to the records must come afterwards.
      *
      * @param isUrgent whether the file is written as fast as possible, even if that delays other syncs on the disk
-     * @throws IllegalStateException if the engine reuses its log files
      */
     public void addSorted(ColumnFamilyHandle family, SortedFiles.Records records, boolean isUrgent)
             throws RocksDBException, IOException {
-        if (options.recycleLogFileNum() > 0) {
-            throw new IllegalStateException("an engine that reuses its log files must not add SST files");
-        }
         long begunNanos = System.nanoTime();
         sortedFiles.add(db, family, records, isUrgent);
         Activities.record("sorted file", System.nanoTime() - begunNanos);
@@ -404,22 +370,6 @@ public final class RocksEngine implements AutoCloseable {
             checkpoint.createCheckpoint(directory.toString());
         } catch (RocksDBException e) {
             throw failed("cannot be copied", e);
-        }
-    }
-
-    /**
-     * Flushes the memtables in the background if one family's memtable is large. Only records that are not deleted go
-     * to SST files, so a flush just after a large deletion writes little.
-     *
-     * @param family the column family whose memtable is measured
-     * @param bytesMin the size from which the memtable counts as large
-     */
-    public void flushIfLarge(ColumnFamilyHandle family, long bytesMin) throws RocksDBException {
-        if (db.getLongProperty(family, "rocksdb.cur-size-active-mem-table") >= bytesMin
-                && db.getLongProperty(family, "rocksdb.num-immutable-mem-table") == 0) {
-            try (FlushOptions background = new FlushOptions().setWaitForFlush(false)) {
-                db.flush(background, families);
-            }
         }
     }
 

@@ -30,7 +30,7 @@ public final class StartCheck {
     private StartCheck() {}
 
     /** Checks the MANIFEST and CURRENT, and returns how many bytes it has read. */
-    public static long repairManifest(RocksEngine engine) throws IOException, RocksDBException, InterruptedException {
+    static long repairManifest(RocksEngine engine) throws IOException, RocksDBException, InterruptedException {
         try {
             return rewriteManifestIfDamaged(engine);
         } catch (IOException e) {
@@ -86,17 +86,8 @@ public final class StartCheck {
                         new String[] {String.valueOf(bytes), String.valueOf(growthPercent)}));
     }
 
-    /** Checks the SST files of a column family that has no other copy. */
-    public static void requireSstFiles(RocksEngine engine, int family) throws IOException, RocksDBException {
-        String damage = MendableEngine.damageOf(engine, family);
-        if (!damage.isEmpty()) {
-            throw new DamageException(engine.identity(), damage);
-        }
-    }
-
     /** Checks the write-ahead logs and the files beside the engine. The MANIFEST and the state must be sound. */
-    public static void repairLogsAndNotes(RocksEngine engine)
-            throws IOException, RocksDBException, InterruptedException {
+    static void repairLogsAndNotes(RocksEngine engine) throws IOException, RocksDBException, InterruptedException {
         // A deletion that was under way can fail one look.
         String damage = damageOfLogs(engine).isEmpty() ? "" : damageOfLogs(engine);
         if (!damage.isEmpty()) {

@@ -29,20 +29,31 @@ import org.jspecify.annotations.Nullable;
  *   disk-probe                is written and synced each second, and never read ({@link DiskProbe})
  *   store/                    appears whole or not at all
  *     identity.properties     the store's owner ({@link StoreIdentity})
- *     wal/                    an acceptor's write-ahead log; {@code wal.forming} while an old store is converted
- *     engine/                 the files of RocksDB, which the entries below concern
- *     sorted.forming          a file that is written to become an engine file ({@link SortedFiles})
- *     patch.forming             likewise, for records that an erasure replaces ({@link FilePurge})
+ * </pre>
+ *
+ * An acceptor's {@code store} also has these entries:
+ *
+ * <pre>
+ *     wal/                    its write-ahead log
+ *     wal.forming/            that log, while a store of an earlier format is converted
+ * </pre>
+ *
+ * A learner's has the following. An acceptor's store of an earlier format has the first four, until it is converted.
+ *
+ * <pre>
+ *     engine/                 the files of RocksDB
  *     synced                  the last commit that was synced ({@link SyncedMark})
  *     reached                 a start found that all commits before this one were durable ({@link CommitTag})
- *     retention               the limits that a learner last ran with
- *     configured              the limits of its configuration that have had their effect
- *     erasures                a learner's record of erasures, once its log has had one
  *     failed                  exists if a commit failed; holds the cause
+ *     sorted.forming          a file that is written to become an engine file ({@link SortedFiles})
+ *     patch.forming           likewise, for records that an erasure replaces ({@link FilePurge})
+ *     retention               the limits that the learner last ran with
+ *     configured              the limits of its configuration that have had their effect
+ *     erasures                the record of erasures, once the log has had one
  *     damaged                 exists if the engine cannot be trusted to know its files; holds the cause
- *     log-id                    the log of a learner's store, in case the engine's own record is lost
- *     rebuilt-N                 empty; exists while a learner's store is filled from {@code remnant-N}
- *     dropped/                the damaged and missing files that a learner's engine no longer lists
+ *     log-id                  the log of the store, in case the engine's own record is lost
+ *     rebuilt-N               empty; exists while the store is filled from {@code remnant-N}
+ *     dropped/                the damaged and missing files that the engine no longer lists
  *     ended-LOG               empty; exists if the node was told that this log has ended
  * </pre>
  *
@@ -51,7 +62,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreDirectory implements AutoCloseable {
 
-    /** Makes a new engine in a directory that does not exist. */
+    /** Makes a new engine, or an acceptor's write-ahead log, in a directory that does not exist. */
     @FunctionalInterface
     public interface EngineMaker {
         void make(Path directory, StoreIdentity identity) throws IOException;
@@ -377,7 +388,7 @@ public final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    /** Notes that a commit failed, so that no later process opens the store. A failing disk may lose the note. */
+    /** Notes that RocksDB failed a commit, so that no process opens the store again. A bad disk may lose the note. */
     public void markFailed(Throwable cause) {
         try {
             StoreFiles.write(file("failed"), List.of("a commit failed: " + cause));

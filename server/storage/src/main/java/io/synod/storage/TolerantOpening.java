@@ -54,6 +54,6 @@ record TolerantOpening(Path directory, StoreIdentity identity, List<byte[]> fami
     }
 
     private RocksEngine open(Purpose purpose, Checks checks, List<byte[]> names) throws IOException {
-        return RocksEngine.open(directory, identity, purpose, checks, RocksEngine.Sizes.USUAL, names);
+        return RocksEngine.open(directory, identity, purpose, checks, names);
     }
 }

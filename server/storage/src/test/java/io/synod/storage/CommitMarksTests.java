@@ -2,8 +2,6 @@ package io.synod.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.protocol.RoleType;
-import io.synod.protocol.StorageId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,9 +12,12 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
 
 class CommitMarksTests {
 
@@ -95,23 +96,25 @@ class CommitMarksTests {
         assertThat(marks.damageAfter(50)).isEqualTo("a file that is gone");
     }
 
-    /** A mark that is overlooked would make a start refuse a sound store. An acceptor's log has longer headers. */
+    /** A mark that is overlooked would make a start refuse a sound store. An old acceptor's log has longer headers. */
     @ParameterizedTest
-    @EnumSource(names = {"ACCEPTOR", "LEARNER"})
-    void everyMarkIsFoundWhereverRocksDbSplitsIt(RoleType role) throws IOException, RocksDBException {
-        StoreIdentity identity = new StoreIdentity("orders", role, 0, new StorageId(1, 2), TAG);
+    @ValueSource(ints = {0, 2})
+    void everyMarkIsFoundWhereverRocksDbSplitsIt(int logsReused) throws IOException, RocksDBException {
         Path path = directory.resolve("engine");
         int commits = 140;
-        RocksEngine.make(path, identity);
-        try (RocksEngine engine = RocksEngine.open(path, identity, RocksEngine.Sizes.USUAL);
+        NativeCode.load(null);
+        try (Options options = new Options().setCreateIfMissing(true).setRecycleLogFileNum(logsReused);
+                RocksDB db = RocksDB.open(options, path.toString());
+                WriteOptions unsynced = new WriteOptions();
                 WriteBatch batch = new WriteBatch()) {
             Path log = EngineFiles.files(path, ".log").getLast();
             int padding = EngineFiles.BLOCK_BYTES - 200;
             for (int commit = 1; commit <= commits; commit++) {
                 long before = Files.size(log);
-                engine.begin(commit, batch);
-                batch.put(engine.family(0), new byte[1], new byte[padding]);
-                engine.commit(batch);
+                batch.clear();
+                batch.put(RocksEngine.COMMIT, TAG.mark(commit));
+                batch.put(new byte[1], new byte[padding]);
+                db.write(unsynced, batch);
                 // Each commit is to begin one byte nearer to the end of a block than the commit before.
                 padding += EngineFiles.BLOCK_BYTES + 1 - (int) (Files.size(log) - before);
             }

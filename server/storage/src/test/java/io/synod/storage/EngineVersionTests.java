@@ -33,7 +33,7 @@ class EngineVersionTests {
     }
 
     private void open() throws IOException {
-        RocksEngine.open(engine, IDENTITY, RocksEngine.Sizes.USUAL).close();
+        RocksEngine.open(engine, IDENTITY).close();
     }
 
     private List<Path> options() throws IOException {

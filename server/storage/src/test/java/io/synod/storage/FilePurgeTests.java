@@ -35,7 +35,7 @@ class FilePurgeTests {
     void open(@TempDir Path store) throws Exception {
         byte[] name = {'l'};
         RocksEngine.make(store.resolve("engine"), IDENTITY, name);
-        engine = RocksEngine.open(store.resolve("engine"), IDENTITY, RocksEngine.Sizes.USUAL, name);
+        engine = RocksEngine.open(store.resolve("engine"), IDENTITY, name);
         family = engine.family(1);
         purge = engine.purge();
         purge.add(family, new Range(1, 3), FilePurgeTests::record);
@@ -83,10 +83,9 @@ class FilePurgeTests {
 
     @Test
     void aDeletionNeedsRoomAndSparesTheFirstKeptRecord() throws Throwable {
-        assertThat(purge.hasRecordBelow(family, 2)).isTrue();
         requireRefusedWithoutRoomThenRun(() -> purge.deleteBelow(family, 2));
 
-        assertThat(purge.hasRecordBelow(family, 2)).isFalse();
+        assertThat(engine.db().get(family, FileSpan.key(1))).isNull();
         assertThat(files()).contains("<value 2>").doesNotContain("<value 1>");
     }
 

@@ -7,9 +7,7 @@ import io.synod.file.StoreFiles;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,31 +51,10 @@ class RocksEngineTests {
         assertThat(failure).isExactlyInstanceOf(usable ? ResourceExhaustedException.class : IOException.class);
     }
 
-    private static StoreIdentity identity(RoleType role) {
-        return new StoreIdentity("orders", role, 4, new StorageId(1, 2), new CommitTag(3, 4));
-    }
-
-    /** RocksDB notes the options of each opening in a file of its own. */
-    @ParameterizedTest
-    @CsvSource({"ACCEPTOR, 2", "LEARNER, 0"})
-    void onlyAnEngineThatAddsNoSortedFilesReusesItsLogFiles(RoleType role, int reused, @TempDir Path store)
-            throws IOException {
-        Path directory = store.resolve("engine");
-        RocksEngine.make(directory, identity(role));
-        try (RocksEngine engine = RocksEngine.open(directory, identity(role), RocksEngine.Sizes.USUAL);
-                Stream<Path> files = Files.list(directory)) {
-            assertThat(files.filter(file -> file.getFileName().toString().startsWith("OPTIONS"))).isNotEmpty()
-                    .allSatisfy(options -> assertThat(options).content().contains("recycle_log_file_num=" + reused));
-            if (reused > 0) {
-                assertThatThrownBy(() -> engine.addSorted(engine.family(0), writer -> {}, false))
-                        .isInstanceOf(IllegalStateException.class);
-            }
-        }
-    }
-
     @Test
     void aStoreThatIsHandedOverOpensOnlyForItsNewOwner(@TempDir Path store) throws IOException {
-        StoreIdentity former = identity(RoleType.LEARNER);
+        StoreIdentity former =
+                new StoreIdentity("orders", RoleType.LEARNER, 4, new StorageId(1, 2), new CommitTag(3, 4));
         byte[] family = {'l'};
         RocksEngine.make(store.resolve("engine"), former, family);
         StoreFiles.write(store.resolve(StoreDirectory.IDENTITY), former.toLines());

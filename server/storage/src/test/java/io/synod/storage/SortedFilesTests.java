@@ -42,7 +42,7 @@ class SortedFilesTests {
             throws IOException, RocksDBException {
         Path directory = store.resolve("engine");
         RocksEngine.make(directory, IDENTITY);
-        try (RocksEngine engine = RocksEngine.open(directory, IDENTITY, RocksEngine.Sizes.USUAL);
+        try (RocksEngine engine = RocksEngine.open(directory, IDENTITY);
                 DBOptions options = new DBOptions();
                 ColumnFamilyOptions family = new ColumnFamilyOptions();
                 SortedFiles files = new SortedFiles(directory, options,

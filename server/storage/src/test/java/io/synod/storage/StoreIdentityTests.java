@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StoreIdentityTests {
 
@@ -28,15 +30,19 @@ class StoreIdentityTests {
         }
     }
 
-    @Test
-    void anEarlierFormatIsReadAndALaterOneIsRefusedInOneLine() throws IOException {
-        StoreIdentity identity =
-                new StoreIdentity("test", RoleType.ACCEPTOR, 0, new StorageId(1, 2), new CommitTag(3, 4));
+    @ParameterizedTest
+    @CsvSource({"ACCEPTOR, 3", "LEARNER, 2"})
+    void anEarlierFormatIsReadAndALaterOneIsRefusedInOneLine(RoleType role, int format) throws IOException {
+        StoreIdentity identity = new StoreIdentity("test", role, 0, new StorageId(1, 2), new CommitTag(3, 4));
         String text = String.join("\n", identity.toLines());
-        assertThat(StoreIdentity.parse(text.replace("format=2", "format=1"))).isEqualTo(identity);
-        assertThatThrownBy(() -> StoreIdentity.parse(text.replace("format=2", "format=3")))
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining("its format is 3, and this version of Synod reads up to 2");
+        String present = "format=" + format;
+        assertThat(identity.toLines()).contains(present);
+        for (int earlier = 1; earlier < format; earlier++) {
+            assertThat(StoreIdentity.parse(text.replace(present, "format=" + earlier))).isEqualTo(identity);
+        }
+        assertThatThrownBy(() -> StoreIdentity.parse(text.replace(present, "format=" + (format + 1))))
+                .isInstanceOf(IOException.class).hasMessageContaining(
+                        "its format is " + (format + 1) + ", and this version of Synod reads up to " + format);
     }
 
     @Test

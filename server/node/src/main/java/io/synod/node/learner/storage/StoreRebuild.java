@@ -108,7 +108,7 @@ public final class StoreRebuild {
                 StoreFiles.write(next.resolve(StoreDirectory.IDENTITY), fresh.toLines());
                 RocksLogTable.make(next.resolve(ENGINE), fresh);
                 Files.createFile(next.resolve(ENGINE).resolve(String.format(Locale.ROOT, "%06d.log", number)));
-                try (RocksEngine engine = RocksEngine.open(next.resolve(ENGINE), fresh, RocksEngine.Sizes.USUAL,
+                try (RocksEngine engine = RocksEngine.open(next.resolve(ENGINE), fresh,
                         RocksLogTable.LOG_FAMILY, RocksLogTable.SNAPSHOTS_FAMILY)) {
                     StoreNotes.note(next, seed(engine, files, found, bytes));
                 } catch (RocksDBException e) {

@@ -180,7 +180,7 @@ class LogMendingTests {
     }
 
     private RocksEngine openEngine() throws IOException {
-        return RocksEngine.open(rig.engine, TableRig.IDENTITY, RocksEngine.Sizes.USUAL,
+        return RocksEngine.open(rig.engine, TableRig.IDENTITY,
                 "log".getBytes(StandardCharsets.US_ASCII), "snapshots".getBytes(StandardCharsets.US_ASCII));
     }
 

@@ -73,7 +73,7 @@ class LogPurgeTests {
     }
 
     private RocksEngine openEngine() throws IOException {
-        return RocksEngine.open(store.resolve("engine"), IDENTITY, RocksEngine.Sizes.USUAL,
+        return RocksEngine.open(store.resolve("engine"), IDENTITY,
                 "log".getBytes(StandardCharsets.US_ASCII), "snapshots".getBytes(StandardCharsets.US_ASCII));
     }
 

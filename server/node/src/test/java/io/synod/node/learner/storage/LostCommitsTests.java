@@ -72,7 +72,7 @@ class LostCommitsTests {
     /** Takes the last instance from a closed store, and leaves all its commits. */
     static void requireRefusedWithout(long last, Path data) throws Exception {
         Path directory = data.resolve("store/engine");
-        try (RocksEngine engine = RocksEngine.open(directory, TableRig.IDENTITY, RocksEngine.Sizes.USUAL,
+        try (RocksEngine engine = RocksEngine.open(directory, TableRig.IDENTITY,
                 "log".getBytes(StandardCharsets.US_ASCII), "snapshots".getBytes(StandardCharsets.US_ASCII))) {
             engine.db().delete(engine.family(RocksLogTable.LOG), LogRecords.number(last));
         }

@@ -28,7 +28,7 @@ class OpenFilesTests {
     private static final int FILES = 60;
 
     private static RocksEngine open(Path directory) throws IOException {
-        return RocksEngine.open(directory, IDENTITY, RocksEngine.Sizes.USUAL, FAMILY);
+        return RocksEngine.open(directory, IDENTITY, FAMILY);
     }
 
     private static List<Path> sortedFiles(Path directory) throws IOException {
