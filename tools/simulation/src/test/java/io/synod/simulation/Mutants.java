@@ -1,6 +1,7 @@
 package io.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.synod.simulation.failure.RunFailure;
 import io.synod.simulation.node.Roles;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +59,29 @@ public final class Mutants {
                     write(name, run.seed());
                 }
                 return run;
+            }
+        }
+        throw new AssertionError("no seed catches the mutant '" + name + "' with a failure like '" + failure + "'");
+    }
+
+    /** A run that needs nothing but a seed, and throws if it fails. */
+    @FunctionalInterface
+    interface SeededRun {
+        void run(long seed) throws IOException, InterruptedException;
+    }
+
+    /** As the method above, for a mutant that is in place and runs without a cluster. It returns the seed. */
+    static long requireCaught(String name, int seedsMax, SeededRun run, String failure) {
+        Pattern expected = Pattern.compile(failure);
+        for (long seed : LongStream.concat(LongStream.of(read().getOrDefault(name, 1L)),
+                LongStream.rangeClosed(1, seedsMax)).toArray()) {
+            Throwable found = catchThrowable(() -> run.run(seed));
+            if (found != null && expected.matcher(String.valueOf(found.getMessage())).find()) {
+                System.out.printf("mutant %-50s seed %4d  %s%n", name, seed, found.getMessage());
+                if (REWRITES) {
+                    write(name, seed);
+                }
+                return seed;
             }
         }
         throw new AssertionError("no seed catches the mutant '" + name + "' with a failure like '" + failure + "'");

@@ -18,6 +18,7 @@ import io.synod.simulation.disk.SimulatedFileSystem;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.failure.RunFailure;
 import io.synod.simulation.random.SeededRandom;
+import io.synod.storage.BlockFile;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -195,9 +196,15 @@ public final class CheckedAcceptorStore {
         inFiles.removeIf(accept -> dead.contains(Vote.of(accept)));
     }
 
-    /** Returns the files of the log, by name. */
+    /** Returns the files of the log, by name, without the empty ones that a crash has left. */
     public List<Path> files() throws IOException {
-        return StoreFiles.tree(directory).stream().filter(Files::isRegularFile).toList();
+        List<Path> files = new ArrayList<>();
+        for (Path path : StoreFiles.tree(directory)) {
+            if (Files.isRegularFile(path) && Files.size(path) >= BlockFile.BLOCK_BYTES) {
+                files.add(path);
+            }
+        }
+        return files;
     }
 
     /** Reads a file past the disk's faults. */

@@ -48,7 +48,7 @@ final class TableMaintenance implements AutoCloseable {
             }
             isFailing = false;
             return INTERVAL_NANOS;
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             if (!isFailing) {
                 log.warn("The acceptor's write-ahead log cannot be maintained. Without a spare segment, the acceptor"
                         + " refuses new instances until this is mended: {}", e.getMessage());

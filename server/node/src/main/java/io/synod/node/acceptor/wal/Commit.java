@@ -116,6 +116,9 @@ record Commit(Place place, int segmentBytes, long number, long oldestSegment, in
         int segmentBytes = in.position(LENGTH_AT + Integer.BYTES).getInt();
         long number = in.getLong();
         long oldestSegment = in.getLong();
+        if (oldestSegment > place.segment()) {
+            throw new IllegalArgumentException("it does not need its own segment");
+        }
         int nextBytes = in.getInt();
         byte[] state = take(in, in.getInt()).toByteArray();
         List<AcceptedEntry> accepts = new ArrayList<>();

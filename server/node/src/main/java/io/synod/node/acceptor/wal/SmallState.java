@@ -65,6 +65,9 @@ final class SmallState {
         StorageId storageId = readId(in);
         LogId log = new LogId(in.getLong());
         long trimPoint = in.getLong();
+        if (trimPoint < 0) {
+            throw new IllegalArgumentException("its trim point is " + trimPoint);
+        }
         long watermark = in.getLong();
         Ballot promised = readBallot(in);
         boolean rejoins = in.get() != 0;
