@@ -85,7 +85,7 @@ class StoreMutantTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
-    void aSeedFindsTheMutant(String name, String type, String present, String replacement, String failure)
+    void aMutantIsCaughtByASeed(String name, String type, String present, String replacement, String failure)
             throws IOException, ClassNotFoundException {
         long seed;
         try (ChangedSource _ = change(type, present, replacement)) {
@@ -112,7 +112,7 @@ class StoreMutantTests {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("conversions")
-    void aSweepFindsTheMutant(String name, String present, String replacement, ThrowingCallable sweep)
+    void aMutantIsFoundByASweep(String name, String present, String replacement, ThrowingCallable sweep)
             throws IOException, ClassNotFoundException {
         try (ChangedSource _ = change(START, present, replacement)) {
             assertThatThrownBy(sweep).as(name).isInstanceOfAny(AssertionError.class, StoreUnusableException.class);

@@ -11,6 +11,7 @@ import io.synod.node.acceptor.wal.DamagedLogException;
 import io.synod.node.acceptor.wal.SegmentSizes;
 import io.synod.node.acceptor.wal.WriteAheadLog;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.role.Write;
@@ -26,11 +27,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,21 +179,30 @@ public final class CheckedAcceptorStore {
 
     /** Purges, and searches the raw files for each batch that was dead before. */
     public void purge(AcceptorTable.Pause pause) throws IOException, InterruptedException {
-        Set<Vote> dead = inFiles.stream().map(Vote::of).collect(Collectors.toCollection(HashSet::new));
+        Map<Vote, Bytes> dead = new HashMap<>();
+        inFiles.forEach(accept -> dead.put(Vote.of(accept), accept.batch()));
         reported.recovery().accepted().forEach(live -> dead.remove(new Vote(live.instance(), live.ballot())));
         table().purge(pause);
-        long highest = dead.stream().mapToLong(Vote::instance).max().orElse(0);
         for (Path file : files()) {
-            ByteBuffer bytes = ByteBuffer.wrap(read(file));
-            for (int at = 0; at <= bytes.limit() - VOTE_BYTES; at++) {
-                long instance = bytes.getLong(at);
-                if (instance > 0 && instance <= highest && dead.contains(new Vote(instance,
-                        new Ballot(bytes.getLong(at + 8), bytes.getInt(at + 16), bytes.getLong(at + 20))))) {
-                    throw RunFailure.safety("A6", "%s has the dead instance %d after a purge", file, instance);
-                }
+            requireNoneOf(dead, file);
+        }
+        inFiles.removeIf(accept -> dead.containsKey(Vote.of(accept)));
+    }
+
+    /** A watermark and a promise look like a vote too, so the length before it and the batch behind it must fit. */
+    private static void requireNoneOf(Map<Vote, Bytes> dead, Path file) throws IOException {
+        long highest = dead.keySet().stream().mapToLong(Vote::instance).max().orElse(0);
+        ByteBuffer bytes = ByteBuffer.wrap(read(file));
+        for (int at = Integer.BYTES; at < bytes.limit() - VOTE_BYTES; at++) {
+            long instance = bytes.getLong(at);
+            Bytes batch = instance <= 0 || instance > highest ? null : dead.get(new Vote(instance,
+                    new Ballot(bytes.getLong(at + 8), bytes.getInt(at + 16), bytes.getLong(at + 20))));
+            int count = batch == null ? 0 : Math.min(Math.min(batch.length(), 16), bytes.limit() - at - VOTE_BYTES);
+            if (batch != null && count > 0 && bytes.getInt(at - Integer.BYTES) == batch.length()
+                    && batch.slice(0, count).equals(Bytes.wrap(bytes.array(), at + VOTE_BYTES, count))) {
+                throw RunFailure.safety("A6", "%s has the dead instance %d after a purge", file, instance);
             }
         }
-        inFiles.removeIf(accept -> dead.contains(Vote.of(accept)));
     }
 
     /** Returns the files of the log, by name, without the empty ones that a crash has left. */
