@@ -45,13 +45,14 @@ public final class StartUp {
     private final long secondsMax;
     private final long beganNanos = System.nanoTime();
     private final LocalServices http;
+    private final ConversionWatch conversions = new ConversionWatch();
     private final Object starting = new Object();
     private volatile boolean interrupted;
     /** Whether the time limit begins anew with each service that becomes ready. */
     private boolean isLimitPerService;
     private long limitBeganNanos = beganNanos;
 
-    /** @param secondsMax how long to wait until all is ready */
+    /** @param secondsMax how long to wait until all is ready; it begins anew while a store is being converted */
     public StartUp(DataDirectory data, ClusterPlan plan, LocalCluster cluster, Progress progress, long secondsMax) {
         this.data = data;
         this.plan = plan;
@@ -117,6 +118,7 @@ public final class StartUp {
     private void startUnlessInterrupted(ServiceName service) throws IOException {
         synchronized (starting) {
             requireNotInterrupted();
+            conversions.add(data.logFile(service));
             cluster.start(service);
         }
     }
@@ -139,7 +141,7 @@ public final class StartUp {
                 requireAlive(service);
                 if (http.hasStarted(plan.httpPort(service))) {
                     queue.ready(service);
-                    limitBeganNanos = isLimitPerService ? System.nanoTime() : beganNanos;
+                    limitBeganNanos = isLimitPerService ? System.nanoTime() : limitBeganNanos;
                     progress.line("%6.1f s  %s is ready".formatted(seconds(), service));
                 } else {
                     requireNotFailed(service);
@@ -180,7 +182,7 @@ public final class StartUp {
             List<ServiceState> silent = all.stream()
                     .filter(service -> acceptors.contains(service.name()) && !service.report().votes()).toList();
             boolean lacksOthers = !all.stream().allMatch(ServiceState::runs);
-            if (silent.stream().allMatch(service -> service.report().staysOut()) || seconds() > secondsMax
+            if (silent.stream().allMatch(service -> service.report().staysOut()) || isTimeOver()
                     || lacksOthers && System.nanoTime() - settledNanos > 0) {
                 progress.clear();
                 return sayWhy(silent, lacksOthers, now.report().isQuorumLost());
@@ -254,8 +256,21 @@ public final class StartUp {
         }
     }
 
+    private boolean isTimeOver() {
+        if (System.nanoTime() - limitBeganNanos <= TimeUnit.SECONDS.toNanos(secondsMax)) {
+            return false;
+        }
+        List<String> converted = conversions.takeProgress();
+        if (converted.isEmpty()) {
+            return true;
+        }
+        converted.forEach(progress::line);
+        limitBeganNanos = System.nanoTime();
+        return false;
+    }
+
     private void requireTime(String what, List<ServiceName> late) {
-        if (System.nanoTime() - limitBeganNanos > TimeUnit.SECONDS.toNanos(secondsMax)) {
+        if (isTimeOver()) {
             if (!late.isEmpty()) {
                 showLog(late.getFirst());
             }
