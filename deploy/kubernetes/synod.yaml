@@ -169,6 +169,8 @@ metadata:
   labels:
     app.kubernetes.io/part-of: synod
 data:
+  # The chart's checks of an update and of a rollback read this.
+  store-format: "3"
   cluster.properties: |
     paxos.cluster.acceptors=acceptor-0.acceptor:7700,acceptor-1.acceptor:7700,acceptor-2.acceptor:7700
     paxos.cluster.learners=learner-0.learner:7800,learner-1.learner:7800
@@ -346,12 +348,13 @@ spec:
             - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
             - {name: SERVER_SSL_BUNDLE, value: server}
             - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
-          # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
+          # A service first opens its stores. The conversion of an old one may take hours, and begins again after a restart.
+          # A failed probe does not wait until the pod can be spared.
           startupProbe:
             httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 2
-            failureThreshold: 300
+            failureThreshold: 43200
             terminationGracePeriodSeconds: 30
           # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
@@ -400,7 +403,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "a88df7b6a560dad2a78745621fe452deda18a6df03b148e6e884acad40c80d52"
+    synod/checksum: "0d0787b48fd6d3a7ea9a1b7d61c8c40079d9b9c4b5f8c3805d8847cf2064a2d2"
 spec:
   serviceName: "acceptor"
   replicas: 3
@@ -472,12 +475,13 @@ spec:
             - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
             - {name: SERVER_SSL_BUNDLE, value: server}
             - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
-          # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
+          # A service first opens its stores. The conversion of an old one may take hours, and begins again after a restart.
+          # A failed probe does not wait until the pod can be spared.
           startupProbe:
             httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 2
-            failureThreshold: 300
+            failureThreshold: 43200
             terminationGracePeriodSeconds: 30
           # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
@@ -535,7 +539,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "bca217c214e479d1d1f74f0c201d795aebe9933b77a1bfc653fc75888d0bd5a3"
+    synod/checksum: "bd4d123299bff886cd0a144dabbda1554564b793f014cd51e0125495b5d6fc64"
 spec:
   serviceName: "learner"
   replicas: 2
@@ -609,12 +613,13 @@ spec:
             - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
             - {name: SERVER_SSL_BUNDLE, value: server}
             - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
-          # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
+          # A service first opens its stores. The conversion of an old one may take hours, and begins again after a restart.
+          # A failed probe does not wait until the pod can be spared.
           startupProbe:
             httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 2
-            failureThreshold: 300
+            failureThreshold: 43200
             terminationGracePeriodSeconds: 30
           # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:
@@ -672,7 +677,7 @@ metadata:
     app.kubernetes.io/part-of: synod
   annotations:
     synod/chart: "synod"
-    synod/checksum: "db4690cb1c3daa901450abeeb791755d0924119af6df4ee7eb2efde50c67a5cf"
+    synod/checksum: "26980883cde0bf92880378d37689313d251298e925b2e08c6bc519ee478e8661"
 spec:
   serviceName: "proposer"
   replicas: 2
@@ -746,12 +751,13 @@ spec:
             - {name: SPRING_SSL_BUNDLE_PEM_CLUSTER_RELOADONUPDATE, value: "true"}
             - {name: SERVER_SSL_BUNDLE, value: server}
             - {name: PAXOS_SECURITY_HTTPBUNDLE, value: cluster}
-          # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
+          # A service first opens its stores. The conversion of an old one may take hours, and begins again after a restart.
+          # A failed probe does not wait until the pod can be spared.
           startupProbe:
             httpGet: {path: /actuator/health/liveness, port: http, scheme: HTTPS}
             periodSeconds: 2
             timeoutSeconds: 2
-            failureThreshold: 300
+            failureThreshold: 43200
             terminationGracePeriodSeconds: 30
           # For a restore, a service starts again within its process, and does not answer meanwhile.
           livenessProbe:

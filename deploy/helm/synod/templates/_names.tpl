@@ -88,7 +88,19 @@ is there in every length. The job's pod fills the namespace in, because Kustomiz
 {{- define "synod.image" -}}
 {{- $root := index . 0 }}
 {{- with $root.Values.image.registry }}{{ trimSuffix "/" . }}/{{ end -}}
-synod-{{ index . 1 }}:{{ include "synod.text" $root.Values.image.tag | default $root.Chart.AppVersion }}
+synod-{{ index . 1 }}:{{ include "synod.tag" $root }}
+{{- end }}
+
+{{- define "synod.tag" }}{{ include "synod.text" .Values.image.tag | default .Chart.AppVersion }}{{ end }}
+
+{{/*
+The format to which the images convert a store, and above which they open none (docs/reference/older-versions.md). Is
+empty if the tag is no version, or a version that this chart does not know.
+*/}}
+{{- define "synod.storeFormat" -}}
+{{- with regexFind `^v?\d+\.\d+\.\d+` (include "synod.tag" .) }}
+{{- if semverCompare "<0.8.0" . }}2{{ else if semverCompare "<0.9.0" . }}3{{ end }}
+{{- end }}
 {{- end }}
 
 {{/* The labels that all pods of the release have, except the pod that makes the secrets. */}}

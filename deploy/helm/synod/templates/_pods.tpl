@@ -195,12 +195,13 @@ spec:
         - name: {{ $name | replace "-" "" | replace "." "_" | upper }}
           value: {{ include "synod.text" $value | quote }}
         {{- end }}
-      # A service first opens its stores, which may be large. A failed probe does not wait until the pod can be spared.
+      # A service first opens its stores. The conversion of an old one may take hours, and begins again after a restart.
+      # A failed probe does not wait until the pod can be spared.
       startupProbe:
         httpGet: {path: /actuator/health/liveness, port: http, scheme: {{ $scheme }}}
         periodSeconds: 2
         timeoutSeconds: 2
-        failureThreshold: 300
+        failureThreshold: 43200
         terminationGracePeriodSeconds: 30
       # For a restore, a service starts again within its process, and does not answer meanwhile.
       livenessProbe:

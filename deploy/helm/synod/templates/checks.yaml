@@ -43,6 +43,13 @@
 {{- end }}
 {{- end }}
 
+{{- $stored := lookup "v1" "ConfigMap" $namespace (printf "%s-members" (include "synod.name" .)) | dig "data" "store-format" "0" }}
+{{- with include "synod.storeFormat" . }}
+{{- if lt (atoi .) (atoi $stored) }}
+{{- fail (printf "the stores of this release have format %s, which version %s cannot open. Keep image.tag, or follow 'Going back' in docs/operate/upgrading.md" $stored (include "synod.tag" $)) }}
+{{- end }}
+{{- end }}
+
 {{- $tls := include "synod.tlsSecret" . }}
 {{- if and .Values.tls.secretName (not $tls) }}
 {{- fail "tls.secretName has no effect with tls.enabled=false: leave one of the two out" }}

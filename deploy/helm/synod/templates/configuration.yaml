@@ -28,6 +28,10 @@ kind: ConfigMap
 metadata:
   {{- include "synod.metadata" (list . (printf "%s-members" (include "synod.name" .))) | nindent 2 }}
 data:
+  {{- with include "synod.storeFormat" . }}
+  # The chart's checks of an update and of a rollback read this.
+  store-format: {{ quote . }}
+  {{- end }}
   cluster.properties: |
     {{- range omit $roles "client" }}
     paxos.cluster.{{ .role }}s={{ include "synod.addresses" (list . $forCommands) }}

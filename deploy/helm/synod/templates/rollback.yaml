@@ -34,6 +34,7 @@ spec:
             - {{ .Files.Get "files/before-rollback" | toJson }}
             - before-rollback
             - {{ quote .Release.Name }}
+            - {{ include "synod.storeFormat" . | quote }}
             {{- range omit (include "synod.roles" . | fromYaml) "client" }}
             - {{ .name }}={{ .count }}
             {{- end }}

@@ -18,6 +18,9 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.synod.protocol.RoleType;
+import io.synod.protocol.StorageId;
+import io.synod.storage.StoreIdentity;
 import io.synod.system.support.Commands;
 import io.synod.system.support.Requirement;
 import io.synod.system.support.Synod;
@@ -27,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,6 +108,15 @@ class KubernetesTests {
         assertThat(shell("deploy/kubernetes/render").output())
                 .as("deploy/kubernetes/render > deploy/kubernetes/synod.yaml")
                 .isEqualTo(Files.readString(Synod.root().resolve("deploy/kubernetes/synod.yaml")));
+    }
+
+    /** The checks of a later update or rollback rely on this note. */
+    @Test
+    void theChartNotesTheFormatThatThisVersionWrites() throws IOException {
+        JsonNode noted = at(objects("deploy/kubernetes/render"), "ConfigMap/synod-members", "/data/store-format");
+
+        assertThat(StoreIdentity.draw("synod", RoleType.ACCEPTOR, 0, new StorageId(1, 1), new Random(1)).toLines())
+                .contains("format=" + noted.asText());
     }
 
     /** Kubernetes refuses to change these fields, so other values would keep a running cluster from an update. */
