@@ -34,6 +34,7 @@ class HostLimitsIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String REPLICA = "replica-0";
+    private static final int VALUES = 4_200;
     private static final int BODY_BYTES_MAX = 64 << 10;
 
     @TempDir
@@ -48,25 +49,29 @@ class HostLimitsIT {
             int files = Objects.requireNonNull(Path.of("/proc", pid, "fd").toFile().list()).length + 20;
             assertThat(Commands.run(SOON, List.of("prlimit", "--pid", pid, "--nofile=" + files)).exit()).isZero();
             List<Socket> held = new ArrayList<>();
+            Synod.Running submit;
             try {
                 while (held.size() < 50) {
                     held.add(new Socket("127.0.0.1", cluster.httpPort(REPLICA)));
                 }
                 Await.until("the cause is logged", SOON, () -> cluster.log(REPLICA).contains("Too many open files"));
-                // The disk is looked at twice a second, and the load lasts for several looks.
-                cluster.synod().run("bench", "-o", "1", "--warmup", "0s", "--duration", "2s").requireOk();
-                // After 4,096 small commits an acceptor would start another log file, if it could open one.
-                Synod.Running submit = cluster.synod().startWithPipe("submit", "-q", "-o", "1");
+                // These commits fill several segments. The acceptor goes on only if it gets a file for the next one.
+                submit = cluster.synod().startWithPipe("submit", "-q", "-o", "1", "--deadline", "120s");
                 try (Writer lines = submit.process().outputWriter(StandardCharsets.UTF_8)) {
-                    lines.write("v\n".repeat(4_200));
+                    lines.write("v\n".repeat(VALUES));
                 }
-                submit.await(Duration.ofMinutes(2)).requireOk();
+                Await.until("the acceptor names the cause", SOON, () -> cluster.log(REPLICA).lines().anyMatch(
+                        line -> line.contains("refuses new instances") && line.contains("Too many open files")));
+                // The disk is looked at twice a second, and the lack of files lasts for several looks.
+                var _ = submit.process().waitFor(Duration.ofSeconds(10));
             } finally {
                 for (Socket socket : held) {
                     socket.close();
                 }
             }
+            submit.await(Duration.ofMinutes(2)).requireOk();
             cluster.synod().run("submit", "after").requireOk();
+            assertThat(cluster.synod().run("tail", "--from", "earliest").requireOk().out()).hasLineCount(VALUES + 2);
             assertThat(cluster.log(REPLICA)).doesNotContain("disk is nearly full");
         }
     }

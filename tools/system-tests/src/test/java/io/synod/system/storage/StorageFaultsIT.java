@@ -2,6 +2,7 @@ package io.synod.system.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.storage.BlockFile;
 import io.synod.system.support.Await;
 import io.synod.system.support.Feed;
 import io.synod.system.support.Logs;
@@ -47,7 +48,8 @@ class StorageFaultsIT {
     private static final long VOLUME_BYTES = 256L << 20;
     private static final long BYTES_LEFT = 8L << 20;
     private static final long HARDLY_ANY_LEFT = 1L << 20;
-    private static final long NATIVE_BYTES_MIN = 10L << 20;
+    /** The first commit of a store has one block, so this byte is in the header of the second. */
+    private static final int IN_SECOND_COMMIT = BlockFile.BLOCK_BYTES + 44;
     private static final int CHUNK = 200;
     private static final int UNREACHABLE = 5;
     private static final List<String> PROPOSERS = List.of("proposer-0", "proposer-1");
@@ -157,23 +159,17 @@ class StorageFaultsIT {
         void anAcceptorThatIsStartedOnAFullDiskVotesOnceThereIsRoom() {
             Feed feed = Feed.continuing(cluster);
             write(cluster, feed);
-            long room = store(synod).toFile().getUsableSpace();
             cluster.kill(HARMED);
-            // The system gives back the room of the native code a moment after the process that mapped it is gone.
-            Await.until("there is room where that was", SOON,
-                    () -> store(synod).toFile().getUsableSpace() > room + NATIVE_BYTES_MIN);
             volume.fill(HARDLY_ANY_LEFT);
 
-            Synod.Running starting = synod.startWithPipe("start", "acceptor", "3");
-            Await.until(HARMED + " waits", SOON,
-                    () -> cluster.log(HARMED).contains("The store will be opened when"),
-                    () -> starting.err() + cluster.log(HARMED));
+            synod.run("start", "acceptor", "3").requireOk();
+            Await.until("the acceptor knows", SOON, () -> isNearlyFull(cluster));
             write(cluster, feed);
             volume.free();
 
-            starting.await(SOON).requireOk();
-            Await.until(HARMED + " votes", SOON,
-                    () -> cluster.role(HARMED, "acceptor").path("status").asString("").equals("VOTING"));
+            Await.until("the acceptor knows", SOON, () -> !isNearlyFull(cluster));
+            cluster.kill("acceptor-0");
+            write(cluster, feed);
             requireAll(cluster, feed);
         }
 
@@ -208,7 +204,7 @@ class StorageFaultsIT {
                 write(cluster, feed);
             }
             cluster.kill(HARMED);
-            Path damaged = largestLog(store(synod));
+            Path damaged = oldestSegment(store(synod));
             flipBit(damaged);
             for (int start = 0; start < 2; start++) {
                 Synod.Result refused = synod.run("start", "acceptor", "3");
@@ -221,18 +217,9 @@ class StorageFaultsIT {
         }
     }
 
-    private static Path largestLog(Path store) {
+    private static Path oldestSegment(Path store) {
         try (Stream<Path> files = Files.walk(store)) {
-            return files.filter(file -> file.toString().endsWith(".log"))
-                    .max(Comparator.comparingLong(StorageFaultsIT::size)).orElseThrow();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private static long size(Path file) {
-        try {
-            return Files.size(file);
+            return files.filter(file -> file.toString().endsWith(".wal")).min(Comparator.naturalOrder()).orElseThrow();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -240,10 +227,9 @@ class StorageFaultsIT {
 
     private static void flipBit(Path path) {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
-            long offset = file.length() / 2;
-            file.seek(offset);
+            file.seek(IN_SECOND_COMMIT);
             int read = file.read();
-            file.seek(offset);
+            file.seek(IN_SECOND_COMMIT);
             file.write(read ^ 4);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

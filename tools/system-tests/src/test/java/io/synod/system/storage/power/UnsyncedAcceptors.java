@@ -2,61 +2,61 @@ package io.synod.system.storage.power;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.protocol.RoleType;
-import io.synod.storage.RocksEngine;
-import io.synod.storage.StoreIdentity;
+import io.synod.storage.BlockFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassTransform;
-import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
-import java.lang.constant.MethodTypeDesc;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.rocksdb.WriteOptions;
 
 /**
  * A mutant: acceptors commit without a sync. The product has no switch for that, so this class rewrites the product's
- * {@link RocksEngine}, and a child process finds the rewritten class first on its class path.
+ * {@link BlockFile}, and a child process finds the rewritten class first on its class path.
  */
 public final class UnsyncedAcceptors {
 
+    /** The rewritten class calls these methods here, and not in the product's file layer. */
+    private static final List<String> REPLACED = List.of("openDirect", "syncData");
+
     private UnsyncedAcceptors() {}
 
-    /** The rewritten engine passes the options of each commit through this method. */
-    public static WriteOptions mutate(WriteOptions options, StoreIdentity store) {
-        return options.setSync(store.role() != RoleType.ACCEPTOR);
+    /** Opens a file whose writes stay in the system's cache. */
+    public static FileChannel openDirect(Path file) throws IOException {
+        return FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
+
+    /** Syncs nothing. */
+    public static void syncData(FileChannel file) {}
 
     /** Writes the rewritten class below a directory, and returns that directory. */
     static Path writeTo(Path directory) throws IOException {
-        String name = RocksEngine.class.getName().replace('.', '/') + ".class";
+        String name = BlockFile.class.getName().replace('.', '/') + ".class";
         byte[] original;
-        try (InputStream in = Objects.requireNonNull(RocksEngine.class.getClassLoader().getResourceAsStream(name))) {
+        try (InputStream in = Objects.requireNonNull(BlockFile.class.getClassLoader().getResourceAsStream(name))) {
             original = in.readAllBytes();
         }
-        AtomicInteger places = new AtomicInteger();
-        byte[] mutant = ClassFile.of().transformClass(ClassFile.of().parse(original), ClassTransform
-                .transformingMethodBodies(method -> method.methodName().equalsString("commit"), (code, element) -> {
-                    code.with(element);
-                    if (element instanceof FieldInstruction field
-                            && field.typeSymbol().equals(of(WriteOptions.class))) {
-                        places.incrementAndGet();
-                        code.aload(0).getfield(of(RocksEngine.class), "identity", of(StoreIdentity.class))
-                                .invokestatic(of(UnsyncedAcceptors.class), "mutate", MethodTypeDesc
-                                        .of(of(WriteOptions.class), of(WriteOptions.class), of(StoreIdentity.class)));
+        List<String> replaced = new ArrayList<>();
+        byte[] mutant = ClassFile.of().transformClass(ClassFile.of().parse(original),
+                ClassTransform.transformingMethodBodies((code, element) -> {
+                    if (element instanceof InvokeInstruction call && REPLACED.contains(call.name().stringValue())) {
+                        replaced.add(call.name().stringValue());
+                        code.invokestatic(ClassDesc.of(UnsyncedAcceptors.class.getName()), call.name().stringValue(),
+                                call.typeSymbol());
+                    } else {
+                        code.with(element);
                     }
                 }));
-        assertThat(places).as("the places at which RocksEngine.commit takes its WriteOptions").hasValue(1);
+        assertThat(replaced).as("the calls by which BlockFile makes writes durable").hasSameElementsAs(REPLACED);
         Files.createDirectories(Objects.requireNonNull(directory.resolve(name).getParent()));
         Files.write(directory.resolve(name), mutant);
         return directory;
-    }
-
-    private static ClassDesc of(Class<?> type) {
-        return ClassDesc.of(type.getName());
     }
 }
