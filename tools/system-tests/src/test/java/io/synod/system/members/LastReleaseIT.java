@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.Append;
 import io.synod.Codec;
 import io.synod.ConsumerClaim;
+import io.synod.file.StoreFiles;
 import io.synod.protocol.Levels;
 import io.synod.system.support.Await;
 import io.synod.system.support.Commands;
@@ -20,7 +21,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The last release beside this version. The release's clients share one new cluster of this version. */
 @Tag(Tags.MEMBERS)
@@ -68,13 +72,13 @@ class LastReleaseIT {
         try (ProcessCluster cluster = ProcessCluster.running(present, offset);
                 var rounds = start(present, ReleasedApplication.ROUNDS)) {
             rounds.awaitMore();
-            for (Synod build : List.of(present, released, present)) {
-                for (int id = 0; id < 3; id++) {
-                    build.run("restart", "replica", String.valueOf(id)).requireOk();
-                    cluster.awaitAcceptor("replica-" + id, "VOTING");
-                    rounds.awaitMore();
-                }
+            upgrade(cluster, rounds);
+            requireRefusedAndUnchanged(present, released);
+            for (int id = 0; id < 3; id++) {
+                goBack(cluster, released, id);
+                rounds.awaitMore();
             }
+            upgrade(cluster, rounds);
             assertThat(present.run("upgrade").requireOk().out()).isEqualTo(release.upgradeMessage() + "\n");
             rounds.awaitMore();
             present.run("members", "replace", "replica", "0").requireOk();
@@ -84,11 +88,61 @@ class LastReleaseIT {
             assertThat(present.run("tail", "--stream", "rounds", "--from", "earliest").requireOk().out().lines())
                     .hasSize(Math.toIntExact(last)).last().asString().endsWith("round " + last);
             assertThat(cluster.exceptionsLogged()).isEmpty();
-            present.run("stop", "replica", "1").requireOk();
-            assertThat(released.run("restart", "replica", "1").exit())
-                    .as("a member can go back only to a release that speaks the cluster's level")
-                    .isEqualTo(release.speaksTheHighestLevel() ? 0 : 1);
         }
+    }
+
+    /** Each start converts a store. No acceptor rejoins, which would give its store another id. */
+    private static void upgrade(ProcessCluster cluster, ReleasedApplication rounds) {
+        for (int id = 0; id < 3; id++) {
+            String replica = "replica-" + id;
+            JsonNode storageId = cluster.role(replica, "acceptor").required("storageId");
+            assertThat(store(cluster.synod(), id).resolve("engine")).isDirectory();
+
+            cluster.synod().run("restart", "replica", String.valueOf(id)).requireOk();
+
+            cluster.awaitAcceptor(replica, "VOTING");
+            assertThat(cluster.role(replica, "acceptor").required("storageId")).isEqualTo(storageId);
+            assertThat(store(cluster.synod(), id).resolve("engine")).doesNotExist();
+            rounds.awaitMore();
+        }
+    }
+
+    /** Leaves replica 0 stopped. */
+    private static void requireRefusedAndUnchanged(Synod present, Synod released) throws IOException {
+        present.run("stop", "replica", "0").requireOk();
+        Map<Path, Long> before = checksums(store(present, 0));
+
+        Synod.Result refused = released.run("start", "replica", "3");
+
+        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.err()).contains("its format is 3", "start the version that wrote it");
+        assertThat(checksums(store(present, 0))).isEqualTo(before);
+    }
+
+    /** Takes the steps of "Going back" in {@code docs/operate/upgrading.md}. */
+    private static void goBack(ProcessCluster cluster, Synod released, int id) throws IOException {
+        String replica = "replica-" + id;
+        if (cluster.services().contains(replica)) {
+            Await.until(replica + " may stop", SOON, () -> released.run("status", "--ok-to-stop", replica).exit() == 0);
+            released.run("stop", "replica", String.valueOf(id)).requireOk();
+        }
+        Files.move(store(cluster.synod(), id), cluster.synod().data().resolve("converted-" + id));
+        assertThat(released.run("start", "replica", "3").err()).contains(replica + " does not vote");
+        released.run("rejoin", "acceptor", String.valueOf(id)).requireOk();
+    }
+
+    private static Path store(Synod launcher, int replica) {
+        return launcher.data().resolve("store/replica-" + replica + "/store");
+    }
+
+    private static Map<Path, Long> checksums(Path directory) throws IOException {
+        Map<Path, Long> checksums = new TreeMap<>();
+        for (Path file : StoreFiles.tree(directory)) {
+            CRC32 checksum = new CRC32();
+            checksum.update(Files.isDirectory(file) ? new byte[0] : Files.readAllBytes(file));
+            checksums.put(file, checksum.getValue());
+        }
+        return checksums;
     }
 
     @Test

@@ -22,11 +22,8 @@ public record Release(Path root, int level) {
 
     /** Returns the line that this version's {@code synod upgrade} prints for a cluster that the release has formed. */
     public String upgradeMessage() {
-        return "all speak protocol level " + Levels.OWN.highest() + (speaksTheHighestLevel() ? " already" : " now");
-    }
-
-    boolean speaksTheHighestLevel() {
-        return level == Levels.OWN.highest();
+        int highest = Levels.OWN.highest();
+        return "all speak protocol level " + highest + (level == highest ? " already" : " now");
     }
 
     Path script() {

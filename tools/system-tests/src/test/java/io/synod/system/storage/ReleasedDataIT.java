@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The data of released versions opens whole. {@code docs/reference/older-versions.md} lists the formats, and each has
- * a fixture.
+ * a fixture here or in {@link AcceptorFormatTests}.
  */
 @Tag(Tags.STORAGE)
 @Isolated("its ports are fixed")
@@ -89,10 +89,10 @@ class ReleasedDataIT {
                     .isEqualTo("{\"instance\":18,\"index\":0,\"logId\":"
                             + cluster.get("learner-0", "/api/values").json().required("logId") + "}");
             assertThat(synod.run("submit", "and on").requireOk().out()).endsWith("\tand on\n");
-            for (String store : new String[] {"acceptor-0", "learner-1"}) {
-                assertThat(Files.readString(synod.data().resolve("store/" + store + "/store/identity.properties")))
-                        .as("an earlier version refuses it by this").contains("format=2\n");
-            }
+            assertThat(synod.data().resolve("store/acceptor-0/store/identity.properties")).content()
+                    .as("an earlier version refuses it by this").contains("format=3\n");
+            assertThat(synod.data().resolve("store/learner-1/store/identity.properties")).content()
+                    .as("an earlier version refuses it by this").contains("format=2\n");
             requireRaised(cluster, "learner-0");
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
