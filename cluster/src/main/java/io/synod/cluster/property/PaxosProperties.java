@@ -208,11 +208,12 @@ public final class PaxosProperties {
     public static final Property<Long> STORED_BYTES_MAX = declare(
             "paxos.acceptor.stored-bytes-max", STORAGE, new Size(1 << 20, 1L << 40), null,
             "How many bytes the acceptor stores before it refuses new instances. The default is 1TB, or 256MB with"
-                    + " `storage=memory`.");
+                    + " `storage=memory`. On a disk, each instance counts as a multiple of 4 KiB.");
     public static final Property<Integer> STORED_INSTANCES_MAX = declare(
             "paxos.acceptor.stored-instances-max", STORAGE, new Whole(1_024, 1 << 28), null,
             "How many instances above the trim point the acceptor stores before it refuses new ones. The default is"
-                    + " 33554432, or 1048576 with `storage=memory`. Each instance takes 4 bytes of memory.");
+                    + " 33554432, or 1048576 with `storage=memory`. Each instance on a disk takes 12 bytes of the"
+                    + " heap.");
     public static final Property<StorageKind> LEARNER_STORAGE = declare(
             "paxos.learner.storage", STORAGE, new Choice<>(StorageKind.class), "durable",
             "Where the learner keeps the log. With `memory`, the learner fetches the log from acceptors or another"
