@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -159,18 +160,12 @@ public final class StoreFiles {
         if (IS_WINDOWS) {
             return;
         }
-        // An interrupt would close the channel, and a thread that cleans up after one must be able to delete files.
-        boolean wasInterrupted = Thread.interrupted();
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            sync(channel);
+        try {
+            sync(directory, StandardOpenOption.READ);
         } catch (IOException e) {
             // A user may export to a directory that is only writable, or to a share that cannot sync directories.
             if (!(e instanceof AccessDeniedException) && !"Invalid argument".equals(e.getMessage())) {
                 throw e;
-            }
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
             }
         }
     }
@@ -189,9 +184,28 @@ public final class StoreFiles {
             return;
         }
         // Windows silently skips the sync of a file that is open only for reading.
-        StandardOpenOption access = IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ;
+        sync(path, IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ);
+    }
+
+    /**
+     * An interrupt would close a {@link FileChannel}, and so fail a commit or the cleaning up after that interrupt. An
+     * asynchronous channel ignores interrupts, and syncs on the calling thread all the same.
+     */
+    private static void sync(Path path, StandardOpenOption access) throws IOException {
+        if (isOfTheSystem(path)) {
+            try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(path, access)) {
+                channel.force(true);
+            }
+            return;
+        }
+        // Other file systems need not have asynchronous channels.
+        boolean wasInterrupted = Thread.interrupted();
         try (FileChannel channel = FileChannel.open(path, access)) {
             sync(channel);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

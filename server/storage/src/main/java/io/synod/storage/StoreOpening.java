@@ -61,12 +61,24 @@ public final class StoreOpening {
     static <T> T open(Path path, Supplier<T> attempt, FreeSpace space) {
         while (true) {
             try {
-                return attempt.get();
+                return despiteInterrupt(attempt);
             } catch (StoreUnusableException e) {
                 if (!lacksRoom(path, space, e)) {
                     throw e;
                 }
                 await(path, space, e);
+            }
+        }
+    }
+
+    /** An interrupt that is pending would close the files that the attempt opens. It still ends a wait for room. */
+    private static <T> T despiteInterrupt(Supplier<T> attempt) {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            return attempt.get();
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
             }
         }
     }

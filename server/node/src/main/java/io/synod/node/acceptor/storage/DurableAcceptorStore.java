@@ -48,6 +48,11 @@ public final class DurableAcceptorStore implements AcceptorStore {
 
     private record Group(long number, List<Write> writes) {}
 
+    @FunctionalInterface
+    private interface Wait {
+        boolean succeedsWithin(long nanos) throws InterruptedException;
+    }
+
     private static final Logger log = Logger.of(DurableAcceptorStore.class);
     /** This group ends the store's thread. Real commits are numbered from 1. */
     private static final Group END = new Group(0, List.of());
@@ -178,12 +183,16 @@ public final class DurableAcceptorStore implements AcceptorStore {
     }
 
     private void run() {
-        try {
-            for (Group group = handed.take(); group.number() != END.number(); group = handed.take()) {
+        while (true) {
+            try {
+                Group group = handed.take();
+                if (group.number() == END.number()) {
+                    return;
+                }
                 carryOut(group);
+            } catch (InterruptedException e) {
+                // Only closing ends this thread, since the loop would wait for its next report for ever.
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 
@@ -268,12 +277,10 @@ public final class DurableAcceptorStore implements AcceptorStore {
 
     @Override
     public void close() {
-        if (!endCommits()) {
+        TableMaintenance running = maintenance;
+        if (!endCommits() || running != null && !awaitForClosing(running::end)) {
             // The disk does not answer, so the process ends without closing the files.
             return;
-        }
-        if (maintenance != null) {
-            maintenance.close();
         }
         purging.lock();
         try {
@@ -298,19 +305,33 @@ public final class DurableAcceptorStore implements AcceptorStore {
 
     /** Stops committing, and returns whether all commits have ended. */
     private boolean endCommits() {
-        try {
-            if (!inUse.tryLock(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
-                return false;
-            }
-            Group last = left;
-            closed = true;
-            inUse.unlock();
-            return !thread.isAlive() || ((last == null || handed.offer(last))
-                    && handed.offer(END, CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
-                    && thread.join(Duration.ofSeconds(CLOSE_SECONDS_MAX)));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        if (!awaitForClosing(nanos -> inUse.tryLock(nanos, TimeUnit.NANOSECONDS))) {
             return false;
+        }
+        Group last = left;
+        closed = true;
+        inUse.unlock();
+        return !thread.isAlive() || ((last == null || handed.offer(last))
+                && awaitForClosing(nanos -> handed.offer(END, nanos, TimeUnit.NANOSECONDS))
+                && awaitForClosing(nanos -> thread.join(Duration.ofNanos(nanos))));
+    }
+
+    /** An interrupt does not end the wait, because the directory would stay locked. */
+    private static boolean awaitForClosing(Wait wait) {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS_MAX);
+        boolean wasInterrupted = false;
+        try {
+            while (true) {
+                try {
+                    return wait.succeedsWithin(endNanos - System.nanoTime());
+                } catch (InterruptedException e) {
+                    wasInterrupted = true;
+                }
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

@@ -6,9 +6,10 @@ import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** Maintains a table beside its commits. Thread-safe. */
-final class TableMaintenance implements AutoCloseable {
+final class TableMaintenance {
 
     private static final Logger log = Logger.of(TableMaintenance.class);
     /** For this long after a commit, a crash lets damage to that commit pass for a torn write (rule A4). */
@@ -17,8 +18,8 @@ final class TableMaintenance implements AutoCloseable {
 
     private final AcceptorTable table;
     private final ScheduledThread task = Scheduler.SYSTEM.newTask("paxos-segments", this::step);
+    private final ReentrantLock running = new ReentrantLock();
     private volatile boolean isFailing;
-    private volatile boolean isRunning;
     private volatile boolean isClosed;
 
     TableMaintenance(AcceptorTable table) {
@@ -31,17 +32,17 @@ final class TableMaintenance implements AutoCloseable {
 
     /** Under a heavy load, a segment is full before the interval is over. */
     void afterCommit() {
-        if (!isRunning && !isFailing && table.isMaintenanceDue()) {
+        if (!running.isLocked() && !isFailing && table.isMaintenanceDue()) {
             task.unpark();
         }
     }
 
     private long step() {
-        if (isClosed) {
-            return Scheduler.END;
-        }
-        isRunning = true;
+        running.lock();
         try {
+            if (isClosed) {
+                return Scheduler.END;
+            }
             table.maintain();
             if (isFailing) {
                 log.info("The acceptor's write-ahead log has room again");
@@ -56,15 +57,19 @@ final class TableMaintenance implements AutoCloseable {
             isFailing = true;
             return RETRY_NANOS;
         } finally {
-            isRunning = false;
+            running.unlock();
         }
     }
 
-    /** Waits for a running step. */
-    @Override
-    public void close() {
+    /** Begins no further step, and returns whether a running step has ended in time. */
+    boolean end(long timeoutNanos) throws InterruptedException {
         isClosed = true;
         task.unpark();
+        if (!running.tryLock(timeoutNanos, TimeUnit.NANOSECONDS)) {
+            return false;
+        }
+        running.unlock();
         task.awaitEnd();
+        return true;
     }
 }
