@@ -36,6 +36,7 @@ public final class WriteAheadLog implements AcceptorTable {
     private final ByteBuffer markBlock;
     @GuardedBy("this")
     private long marked;
+    private volatile boolean hasPurgeMetDamage;
 
     private WriteAheadLog(LogDirectory directory, StoreIdentity identity, SegmentSizes sizes) throws IOException {
         this.directory = directory;
@@ -173,6 +174,9 @@ public final class WriteAheadLog implements AcceptorTable {
     /** Leaves all present files behind, the spares too, since they were segments before (rule A6). */
     @Override
     public void purge(Pause pause) throws IOException, InterruptedException {
+        if (hasPurgeMetDamage) {
+            requireCopyable();
+        }
         long clean = pool.beginClean(writer.written());
         while (rollToward(clean)) {
             pause.take();
@@ -209,7 +213,7 @@ public final class WriteAheadLog implements AcceptorTable {
             if (oldest.number >= clean) {
                 return;
             }
-            List<AcceptedEntry> live = reader.read(oldest.lowest, oldest.highest, oldest.number + 1, sizes.commit());
+            List<AcceptedEntry> live = nextToCopy(oldest);
             if (live.isEmpty()) {
                 oldest.highest = 0;
                 writer.copy(live);
@@ -219,6 +223,26 @@ public final class WriteAheadLog implements AcceptorTable {
             }
         } finally {
             writing.unlock();
+        }
+    }
+
+    /** Each attempt at a purge adds segments, and a damaged accept would keep them all until it is trimmed. */
+    private void requireCopyable() throws IOException {
+        writing.lock();
+        try {
+            var unused = nextToCopy(writer.oldest());
+            hasPurgeMetDamage = false;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    private List<AcceptedEntry> nextToCopy(Segment oldest) throws IOException {
+        try {
+            return reader.read(oldest.lowest, oldest.highest, oldest.number + 1, sizes.commit());
+        } catch (DamagedLogException e) {
+            hasPurgeMetDamage = true;
+            throw e;
         }
     }
 
