@@ -52,6 +52,7 @@ public final class EngineFiles {
     /** The newest files may be deleted already, and a backup may still know their names. */
     private static final long NUMBERS_SKIPPED = 1_000;
     private static final Pattern NUMBERED = Pattern.compile("(?:MANIFEST-|OPTIONS-)?(\\d{1,18})(?:\\.sst|\\.log)?");
+    private static final Pattern UNNUMBERED = Pattern.compile("CURRENT|IDENTITY|LOCK|LOG(\\.old\\.\\d+)?");
 
     private EngineFiles() {}
 
@@ -124,6 +125,17 @@ public final class EngineFiles {
     public static long numberOf(Path file) {
         Matcher name = NUMBERED.matcher(String.valueOf(file.getFileName()));
         return name.matches() ? Long.parseLong(name.group(1)) : 0;
+    }
+
+    /** Deletes RocksDB's files from a directory that others may use too. The deletion is durable on return. */
+    public static void deleteIn(Path directory) throws IOException {
+        for (Path file : files(directory, "")) {
+            if (Files.isRegularFile(file)
+                    && (numberOf(file) > 0 || UNNUMBERED.matcher(String.valueOf(file.getFileName())).matches())) {
+                Files.delete(file);
+            }
+        }
+        StoreFiles.syncDirectory(directory);
     }
 
     /** Returns a number that an engine has not given to any file, not even to one that it has deleted again. */

@@ -8,6 +8,7 @@ import io.synod.node.acceptor.wal.SegmentSizes;
 import io.synod.node.acceptor.wal.WriteAheadLog;
 import io.synod.node.oldstore.OldVotes;
 import io.synod.protocol.message.AcceptedEntry;
+import io.synod.storage.EngineFiles;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
@@ -61,11 +62,7 @@ public record AcceptorStart(StoreDirectory directory, SegmentSizes sizes, Openin
         try {
             if (Files.isSymbolicLink(directory.engine()) && Files.exists(directory.engine())) {
                 // An erasure would miss the batches behind the link.
-                for (Path file : StoreFiles.tree(directory.engine().toRealPath())) {
-                    if (Files.isRegularFile(file)) {
-                        StoreFiles.delete(file);
-                    }
-                }
+                EngineFiles.deleteIn(directory.engine());
             }
             for (Path file : List.of(directory.engine(), directory.file("synced"), directory.file("reached"))) {
                 StoreFiles.deleteTree(file);
