@@ -164,7 +164,8 @@ public final class RocksEngine implements AutoCloseable {
     /** Creates an empty engine that records the store's identity, and closes the engine. */
     public static void make(Path directory, StoreIdentity identity, byte[]... families) throws IOException {
         NativeCode.load(null);
-        try (RocksEngine engine = new RocksEngine(directory, identity, Purpose.MAKE, Checks.EVERY_FILE, List.of(families));
+        try (RocksEngine engine =
+                new RocksEngine(directory, identity, Purpose.MAKE, Checks.EVERY_FILE, List.of(families));
                 WriteBatch batch = new WriteBatch()) {
             engine.begin(0, batch);
             batch.put(engine.family(0), IDENTITY, record(identity));

@@ -81,6 +81,7 @@ public final class StoreDirectory implements AutoCloseable {
     public static final String ORIGINS = "stream-origins";
 
     private static final String WAL = "wal";
+    private static final String TOO_MANY_FILES = "Too many open files";
     /** The lock lies behind the holder's name, because Windows lets no other process read locked bytes. */
     private static final int NAME_BYTES_MAX = 64;
     private static final Logger logger = Logger.of(StoreDirectory.class);
@@ -142,8 +143,16 @@ public final class StoreDirectory implements AutoCloseable {
     }
 
     private static StoreUnusableException unusable(Path path, StoreIdentity identity, IOException cause) {
+        if (cause.toString().contains(TOO_MANY_FILES)) {
+            return lacksFiles(path, cause.toString(), cause);
+        }
         return new StoreUnusableException("the store in " + path + " cannot be used: " + cause + "; "
                 + property(identity) + " names the directory", cause);
+    }
+
+    private static StoreUnusableException lacksFiles(Path path, String what, @Nullable Throwable cause) {
+        return new StoreUnusableException("the store in " + path + " cannot be opened: " + what
+                + "; raise the limit of open files, and start again", cause);
     }
 
     /** Loads RocksDB, for which an acceptor has no use but to read a store of an earlier format. */
@@ -267,9 +276,8 @@ public final class StoreDirectory implements AutoCloseable {
 
     private static StoreUnusableException damaged(Path path, StoreIdentity identity, String what,
             @Nullable Throwable cause) {
-        if (what.contains("Too many open files")) {
-            return new StoreUnusableException("the store in " + path + " cannot be opened: " + what
-                    + "; raise the limit of open files, and start again", cause);
+        if (what.contains(TOO_MANY_FILES)) {
+            return lacksFiles(path, what, cause);
         }
         return new StoreUnusableException("the store in " + path + " is damaged, and what is left of it is not used: "
                 + what + " (if a file is only missing, put it back and start again)" + wayBack(identity),

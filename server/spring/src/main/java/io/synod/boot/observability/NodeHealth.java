@@ -112,7 +112,8 @@ public final class NodeHealth {
             }
             String failure = current.storageFailure();
             if (failure != null) {
-                health.down().withDetail("reason", "a commit failed, and this node votes no more: " + failure);
+                health.down().withDetail("reason",
+                        "a commit failed, and this node votes no more until it is restarted: " + failure);
             }
             return health.build();
         };
