@@ -240,12 +240,12 @@ class AcceptedBatchesTests {
         int block = 4 << 10;
         SlowStore store = new SlowStore();
         store.blockBytes = block;
-        AcceptedBatches batches = new AcceptedBatches(100, 8 * block, 0, store, 1 << 20);
+        AcceptedBatches batches = new AcceptedBatches(100, 8L * block, 0, store, 1 << 20);
         batches.put(accepted(1, 1, 0));
         batches.put(accepted(2, 1, block - OVERHEAD));
-        assertThat(batches.bytes()).isEqualTo(2 * block);
+        assertThat(batches.bytes()).isEqualTo(2L * block);
         batches.put(accepted(2, 2, block - OVERHEAD + 1));
-        assertThat(batches.bytes()).isEqualTo(3 * block);
+        assertThat(batches.bytes()).isEqualTo(3L * block);
         for (long instance = 3; instance <= 6; instance++) {
             batches.put(accepted(instance, 2, 1));
         }
@@ -257,7 +257,7 @@ class AcceptedBatchesTests {
         assertThat(batches.used()).isEqualTo(1);
         assertThat(batches.hasRoom(8, 0)).isFalse();
         batches.trim(2);
-        assertThat(batches.bytes()).isEqualTo(5 * block);
+        assertThat(batches.bytes()).isEqualTo(5L * block);
         assertThat(batches.hasRoom(8, 0)).isTrue();
     }
 

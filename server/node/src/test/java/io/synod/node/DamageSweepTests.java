@@ -47,7 +47,7 @@ class DamageSweepTests {
 
     /** Without the property, one case runs for each way out. */
     private static final String USUAL = "learner/store/engine/MANIFEST-N flip|learner-0.*/engine/N.log truncate"
-            + "|replica-0.*(acceptor.*N.log flip|learner.*N.sst:old delete)";
+            + "|replica-0.*(acceptor.*N.wal delete|learner.*N.sst:old delete)";
     private static final String SELECTED = System.getProperty("synod.sweep", "");
     private static final long SEED = Long.getLong("synod.flips.seed", 1);
 

@@ -33,12 +33,17 @@ import org.junit.jupiter.api.io.TempDir;
 class DamagedAcceptorTests {
 
     private static final String VICTIM = "replica-0";
+    private static final String SEGMENT = "wal/0000000001.wal";
 
     @TempDir
     private Path directory;
 
     private Path store() {
         return directory.resolve(VICTIM + "/acceptor/store");
+    }
+
+    private Path segment() {
+        return store().resolve(SEGMENT);
     }
 
     private InProcessCluster withStoppedVictim(int replicas) throws Exception {
@@ -50,9 +55,9 @@ class DamagedAcceptorTests {
         return cluster;
     }
 
-    private Map<Path, String> engineFiles() throws IOException {
+    private Map<Path, String> logFiles() throws IOException {
         Map<Path, String> contents = new TreeMap<>();
-        try (Stream<Path> files = Files.list(store().resolve("engine"))) {
+        try (Stream<Path> files = Files.list(store().resolve("wal"))) {
             for (Path file : files.toList()) {
                 contents.put(file, Files.readString(file, StandardCharsets.ISO_8859_1));
             }
@@ -63,8 +68,8 @@ class DamagedAcceptorTests {
     @Test
     void s10ItServesWithoutAVoteAndHoldsErasuresUpUntilItHasRejoined() throws Exception {
         try (InProcessCluster cluster = withStoppedVictim(3); Logged logged = new Logged("io.synod.node.acceptor")) {
-            Files.writeString(store().resolve("engine/CURRENT"), "x");
-            Map<Path, String> damaged = engineFiles();
+            Files.write(segment(), new byte[4_096], StandardOpenOption.APPEND);
+            Map<Path, String> damaged = logFiles();
             StreamErasures erasures = new StreamErasures(cluster.node("replica-1").learner());
             for (int start = 0; start < 2; start++) {
                 cluster.start(VICTIM);
@@ -81,8 +86,9 @@ class DamagedAcceptorTests {
                 assertThat(cluster.node(VICTIM).scrub().damage()).contains("without its store");
                 cluster.stop(VICTIM);
             }
-            assertThat(engineFiles()).isEqualTo(damaged);
-            assertThat(logged.text()).contains("CURRENT is damaged", RejoinRemedy.EMPTYING, "rejoin acceptor 0");
+            assertThat(logFiles()).isEqualTo(damaged);
+            assertThat(logged.text()).contains(segment() + " does not have its", RejoinRemedy.EMPTYING,
+                    "rejoin acceptor 0");
 
             Files.move(store(), directory.resolve("aside"));
             cluster.start(VICTIM);
@@ -107,13 +113,13 @@ class DamagedAcceptorTests {
     @Test
     void aLoneReplicaServesItsLogAndVotesAgainWithAFileThatIsPutBack() throws Exception {
         try (InProcessCluster cluster = withStoppedVictim(1)) {
-            Path away = Files.move(store().resolve("engine/CURRENT"), directory.resolve("away"));
+            Path away = Files.move(segment(), directory.resolve("away"));
             cluster.start(VICTIM);
             assertThat(cluster.acceptor(VICTIM).rejoin().remedy()).isEqualTo(RejoinRemedy.NEW_CLUSTER);
             assertThat(cluster.node(VICTIM).learner().log().get(1)).isNotNull();
 
             cluster.stop(VICTIM);
-            Files.move(away, store().resolve("engine/CURRENT"));
+            Files.move(away, segment());
             cluster.start(VICTIM);
             cluster.submit(1);
             assertThat(cluster.read(VICTIM)).isEqualTo(cluster.submitted());
@@ -125,8 +131,8 @@ class DamagedAcceptorTests {
         try (InProcessCluster cluster = withStoppedVictim(1)) {
             Path identity = store().resolve("identity.properties");
             String own = Files.readString(identity);
-            Files.writeString(identity, own.replace("format=2", "format=3"));
-            requireRefusal(cluster, VICTIM, "its format is 3");
+            Files.writeString(identity, own.replace("format=3", "format=4"));
+            requireRefusal(cluster, VICTIM, "its format is 4");
             Files.writeString(identity, own.replace("cluster=", "cluster=other"));
             requireRefusal(cluster, VICTIM, "which holds the store of");
             Files.writeString(identity, own);
@@ -135,14 +141,12 @@ class DamagedAcceptorTests {
                 requireRefusal(cluster, VICTIM, "another process uses");
             }
             // Permissions do not bind root, but nobody can open a link to itself.
-            for (Path file : engineFiles().keySet()) {
-                if (file.toString().matches(".*(LOCK|\\.sst|\\.log)")) {
-                    Path away = Files.move(file, directory.resolve("away"));
-                    Files.createSymbolicLink(file, file);
-                    requireRefusal(cluster, VICTIM, file.toString());
-                    Files.delete(file);
-                    Files.move(away, file);
-                }
+            for (Path file : logFiles().keySet()) {
+                Path away = Files.move(file, directory.resolve("away"));
+                Files.createSymbolicLink(file, file);
+                requireRefusal(cluster, VICTIM, file.toString());
+                Files.delete(file);
+                Files.move(away, file);
             }
         }
     }
@@ -151,8 +155,8 @@ class DamagedAcceptorTests {
     void anAcceptorWithoutOtherRolesRefusesTheStart() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
             cluster.nodes.stop("acceptor-0");
-            Files.delete(directory.resolve("acceptor-0/acceptor/store/engine/CURRENT"));
-            requireRefusal(cluster.nodes, "acceptor-0", "CURRENT is missing");
+            Files.delete(directory.resolve("acceptor-0/acceptor/store").resolve(SEGMENT));
+            requireRefusal(cluster.nodes, "acceptor-0", "no segment in");
         }
     }
 

@@ -18,6 +18,10 @@ public enum FileKind {
     /** Nothing reads this file. */
     DISK_PROBE("disk-probe"),
     STORE_IDENTITY("store/identity\\.properties"),
+    SEGMENT("store/wal/\\d{10}\\.wal"),
+    SEGMENTS_SYNCED("store/wal/synced"),
+    /** This file has only zeros, until it gets the name of a segment. Nothing reads it. */
+    FORMING_SEGMENT("store/wal/segment\\.forming"),
     SYNCED("store/synced"),
     REACHED("store/reached"),
     LOG_ID("store/log-id"),
@@ -53,7 +57,8 @@ public enum FileKind {
     NEW_LOG("new-log\\.properties"),
     BACKUP_NOTE("backup\\.properties");
 
-    /** The files of every store that has been started twice. */
+    public static final Set<FileKind> OF_AN_ACCEPTOR = Set.of(HOLDER, STORE_IDENTITY, SEGMENT, SEGMENTS_SYNCED);
+    /** The files of every store in RocksDB that has been started twice. */
     public static final Set<FileKind> OF_A_STORE = Set.of(HOLDER, STORE_IDENTITY, SYNCED, REACHED, WAL, SST, MANIFEST,
             CURRENT, OPTIONS, ENGINE_IDENTITY, ENGINE_NOTES);
     public static final Set<FileKind> OF_AN_INDEX = Set.copyOf(EnumSet.range(INDEX_SST, INDEX_NOTES));

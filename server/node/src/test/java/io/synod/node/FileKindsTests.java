@@ -65,6 +65,8 @@ class FileKindsTests {
         found.addAll(Set.of(FileKind.REFUSAL, FileKind.DOUBT, FileKind.ENDED));
         // Only a cut or a gap makes a learner store the origins of streams.
         found.add(FileKind.ORIGINS);
+        // This file exists only for a moment.
+        found.add(FileKind.FORMING_SEGMENT);
         assertThat(found).containsExactlyInAnyOrder(FileKind.values());
     }
 

@@ -8,7 +8,6 @@ import io.synod.node.learner.repair.Scrubber;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.message.AcceptorBeacon.Status;
-import io.synod.storage.EngineFiles;
 import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -77,7 +76,7 @@ class StartScrubTests {
     }
 
     @ParameterizedTest
-    @CsvSource({".*\\.log, false", ".*learner.*\\.log, true", ".*MANIFEST.*, false", ".*CURRENT, true",
+    @CsvSource({".*\\.log, false", ".*\\.log, true", ".*MANIFEST.*, false", ".*CURRENT, true",
             ".*(identity.properties|reached|retention), false"})
     void whatIsStillInMemoryIsRepaired(String names, boolean deletes) throws Exception {
         Path data = directory.resolve(REPLICA);
@@ -104,25 +103,20 @@ class StartScrubTests {
 
     @Test
     void otherDamageIsNamedWithTheWayOutForAsLongAsItLasts() throws Exception {
-        Path engine = directory.resolve(REPLICA + "/acceptor/store/engine");
-        assertThat(EngineFiles.files(engine, ".sst")).hasSizeGreaterThan(1).allSatisfy(file -> {
-            flip(file);
-            assertThat(scrub()).contains(file.toString(), "rejoin acceptor 0");
-            flip(file);
-        });
+        Path segment = directory.resolve(REPLICA + "/acceptor/store/wal/0000000001.wal");
+        Path away = Files.move(segment, directory.resolve("away"));
+        assertThat(scrub()).contains(segment + " is missing", "rejoin acceptor 0");
+        Files.move(away, segment);
         Path note = Files.writeString(directory.resolve(REPLICA + "/learner/new-log.properties"), "x");
         assertThat(scrub()).contains(note.toString());
         Files.delete(note);
         assertThat(scrub()).isNull();
-
-        // RocksDB fails when it wants to reuse this file.
-        Files.delete(EngineFiles.files(engine, ".log").getLast());
-        assertThat(scrub()).contains("write-ahead logs", "rejoin acceptor 0");
     }
 
     @Test
     void storesThatAreWrittenFlushedAndTrimmedRaiseNoAlarm() throws Exception {
-        try (Logged logged = new Logged("io.synod.storage")) {
+        try (Logged logged = new Logged("io.synod.storage");
+                Logged ofAcceptor = new Logged("io.synod.node.acceptor.storage")) {
             CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
                 for (int i = 0; i < 3_000; i++) {
                     CompletableFuture<ValueOutcome> outcome = new CompletableFuture<>();
@@ -135,7 +129,7 @@ class StartScrubTests {
                 assertThat(scrub()).isNull();
             }
             writer.get();
-            assertThat(logged.text()).doesNotContain("ERROR", "WARN");
+            assertThat(logged.text() + ofAcceptor.text()).doesNotContain("ERROR", "WARN");
         }
     }
 }

@@ -36,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -207,11 +208,20 @@ final class SweptCluster implements AutoCloseable {
         try (Stream<Path> files = Files.walk(image.resolve(victim))) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 String kind = victim + "/" + image.resolve(victim).relativize(file).toString().replaceAll("\\d+", "N");
+                if (isSpare(file)) {
+                    continue;
+                }
                 kinds.put(isSstFile(file) ? kind + ":" + contentOf(file) : kind,
                         live.resolve(image.relativize(file)));
             }
         }
         return kinds;
+    }
+
+    /** An acceptor's segments are small here, and so a spare is never a used one. No start reads its zeros. */
+    private static boolean isSpare(Path file) throws IOException {
+        return file.toString().matches(".*(\\.wal|segment\\.forming)")
+                && Arrays.equals(Files.readAllBytes(file), new byte[(int) Files.size(file)]);
     }
 
     private static boolean isSstFile(Path file) {
@@ -222,7 +232,7 @@ final class SweptCluster implements AutoCloseable {
     private String contentOf(Path file) throws IOException {
         String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
         return Stream.concat(eventsIn(file).stream().map(stream -> stream.substring(0, stream.indexOf('-'))),
-                Stream.of("snapshots", "accepted", "default").filter(bytes::contains)).findFirst().orElse("other");
+                Stream.of("snapshots", "default").filter(bytes::contains)).findFirst().orElse("other");
     }
 
     private List<String> eventsIn(Path file) throws IOException {

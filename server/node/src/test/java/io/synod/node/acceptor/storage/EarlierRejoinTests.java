@@ -9,14 +9,8 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptedEntry;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,22 +22,15 @@ class EarlierRejoinTests {
     @TempDir
     private Path directory;
 
-    @BeforeEach
-    void unpack() throws IOException {
-        try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream("/rejoins-f868092c.zip"));
-                ZipInputStream zip = new ZipInputStream(in)) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path file = directory.resolve(entry.getName());
-                Files.createDirectories(Objects.requireNonNull(file.getParent()));
-                Files.copy(zip, file);
-            }
-        }
+    private void unpack(String step) throws IOException {
+        OldStores.unpack("/rejoins-f868092c.zip", step, directory);
     }
 
     /** The third was added to the members while it still asked the others. */
     @ParameterizedTest
     @ValueSource(strings = {"asking", "admitted", "added-while-asking"})
-    void aStoreInTheMiddleOfItRejoinsAnewUnderAnIdThatNoMembersName(String step) {
+    void aStoreInTheMiddleOfItRejoinsAnewUnderAnIdThatNoMembersName(String step) throws IOException {
+        unpack(step);
         AcceptorRecovery anew = new AcceptorRecovery(StoreBench.STORAGE, List.of(), LogId.UNKNOWN, Ballot.NONE, 0,
                 List.of(), true, 0, null);
         try (StoreBench bench = StoreBench.open(directory.resolve(step))) {
@@ -60,7 +47,8 @@ class EarlierRejoinTests {
     }
 
     @Test
-    void aStoreThatCompletedItOpensWhole() {
+    void aStoreThatCompletedItOpensWhole() throws IOException {
+        unpack("complete");
         try (StoreBench bench = StoreBench.open(directory.resolve("complete"))) {
             assertThat(bench.recovered.storageId()).isEqualTo(new StorageId(2, 6));
             assertThat(bench.recovered.logId()).isEqualTo(new LogId(77));

@@ -1,9 +1,12 @@
 package io.synod.node.acceptor.storage;
 
 import io.synod.acceptor.state.AcceptorRecovery;
+import io.synod.acceptor.state.AcceptorReplay;
 import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.acceptor.state.StoredBatches;
+import io.synod.file.StoreFiles;
 import io.synod.node.acceptor.wal.AcceptorTable;
+import io.synod.node.learner.storage.FileSearch;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.RoleType;
@@ -11,20 +14,24 @@ import io.synod.protocol.StorageId;
 import io.synod.role.Write;
 import io.synod.runtime.storage.CommitReports;
 import io.synod.storage.CommitTag;
+import io.synod.storage.EngineFiles;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A durable store and who waits for its reports. */
@@ -123,6 +130,10 @@ final class StoreBench implements CommitReports, AutoCloseable {
         store.purge();
     }
 
+    void scrub() throws IOException, InterruptedException {
+        store.scrub();
+    }
+
     long usedBytes() {
         return store.state().usedBytes();
     }
@@ -138,49 +149,56 @@ final class StoreBench implements CommitReports, AutoCloseable {
         return new AcceptorWrite.BatchAccepted(instance, BALLOT, Bytes.wrap(value));
     }
 
-    /** Copies what the files hold now, as a kill would leave it: what names the last commit before the commits. */
-    static Path copy(Path from, Path to) {
-        try (Stream<Path> walk = Files.walk(from)) {
-            for (Path path : walk.sorted(Comparator.comparing((Path path) -> !path.endsWith("synced"))
-                    .thenComparing(Comparator.naturalOrder())).toList()) {
-                Path target = to.resolve(from.relativize(path).toString());
-                if (Files.isDirectory(path)) {
-                    Files.createDirectories(target);
-                } else if (!path.endsWith("LOCK")) {
-                    Files.createDirectories(Objects.requireNonNull(target.getParent()));
-                    Files.copy(path, target);
-                }
-            }
-            return to;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Returns a vote whose batch repeats a text. */
+    static AcceptorWrite marked(long instance, String marker, int bytes) {
+        return new AcceptorWrite.BatchAccepted(instance, BALLOT, Bytes.wrap(FileSearch.filled(marker, bytes)));
     }
 
-    /** Returns the engine's files of a kind, by name. */
-    static List<Path> engineFiles(Path directory, String suffix) throws IOException {
-        try (Stream<Path> files = Files.list(directory.resolve("store").resolve("engine"))) {
-            return files.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
-        }
+    /** Returns the state that a new store has after these writes. */
+    static AcceptorRecovery after(List<AcceptorWrite> writes, AcceptorWrite... more) {
+        AcceptorReplay replay = new AcceptorReplay(STORAGE);
+        writes.forEach(replay::apply);
+        List.of(more).forEach(replay::apply);
+        return replay.recovery();
     }
 
-    /** Returns the write-ahead log with most in it. */
-    static Path log(Path directory) throws IOException {
-        Path longest = engineFiles(directory, ".log").getFirst();
-        for (Path file : engineFiles(directory, ".log")) {
-            longest = Files.size(file) > Files.size(longest) ? file : longest;
-        }
-        return longest;
+    static Path segment(Path directory, int number) {
+        return directory.resolve(String.format(Locale.ROOT, "store/wal/%010d.wal", number));
     }
 
-    /** Has a copy forget that its last commit was synced, as a power cut does that came too soon. */
+    static List<Path> segments(Path directory) throws IOException {
+        return EngineFiles.files(directory.resolve("store/wal"), ".wal");
+    }
+
+    /** Returns a checksum for each file of a store, and 0 for each folder. */
+    static Map<Path, Integer> checksums(Path directory) throws IOException {
+        Map<Path, Integer> checksums = new TreeMap<>();
+        for (Path file : StoreFiles.tree(directory.resolve("store"))) {
+            checksums.put(file, Files.isDirectory(file) ? 0 : Arrays.hashCode(Files.readAllBytes(file)));
+        }
+        return checksums;
+    }
+
+    /** Has a store forget that its last commit was synced, as a crash does that came too soon. */
     static void forgetSync(Path directory) throws IOException {
-        Files.delete(directory.resolve("store").resolve("synced"));
+        Files.delete(directory.resolve("store/wal/synced"));
+    }
+
+    /** Flips a bit in the first batch that has a text, and returns its segment. */
+    static Path flipMarker(Path directory, String marker) throws IOException {
+        Path segment = FileSearch.holding(directory, marker).getFirst();
+        flipBit(segment, Files.readString(segment, StandardCharsets.ISO_8859_1).indexOf(marker));
+        return segment;
     }
 
     static void flipBit(Path file, long offset) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        bytes[(int) offset] ^= 0x10;
-        Files.write(file, bytes);
+        overwrite(file, offset, (byte) (Files.readAllBytes(file)[(int) offset] ^ 0x10));
+    }
+
+    static void overwrite(Path file, long offset, byte... bytes) throws IOException {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.seek(offset);
+            open.write(bytes);
+        }
     }
 }
