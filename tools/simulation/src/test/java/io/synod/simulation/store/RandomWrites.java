@@ -58,7 +58,8 @@ final class RandomWrites {
             writes.add(new BatchAccepted(++instance, ballot, batch(random.between(0, bytesMax))));
         }
         if (random.chance(0.15) && instance > state.trimPoint()) {
-            writes.add(new AcceptorWrite.TrimAdvanced(Math.max(state.trimPoint() + 1, instance - random.pick(0, 1, 5))));
+            writes.add(
+                    new AcceptorWrite.TrimAdvanced(Math.max(state.trimPoint() + 1, instance - random.pick(0, 1, 5))));
         }
         return writes.isEmpty() ? List.of(new AcceptorWrite.Promised(ballot)) : writes;
     }

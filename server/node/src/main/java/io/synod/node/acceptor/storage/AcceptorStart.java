@@ -152,8 +152,8 @@ public record AcceptorStart(StoreDirectory directory, SegmentSizes sizes, Openin
         ProgressLog progress = new ProgressLog(log, System::nanoTime);
         long batches = 0;
         long bytes = 0;
-        for (var part = votes.readAfter(votes.state().trimPoint(), sizes.commit()); !part.isEmpty();
-                part = votes.readAfter(part.getLast().instance(), sizes.commit())) {
+        for (var part = votes.readAfter(votes.state().trimPoint(), sizes.commit()); !part.isEmpty(); part =
+                votes.readAfter(part.getLast().instance(), sizes.commit())) {
             action.take(part);
             batches += part.size();
             bytes += part.stream().mapToLong(batch -> batch.value().length()).sum();

@@ -51,8 +51,8 @@ final class AcceptReader implements AutoCloseable {
         }
         List<AcceptedEntry> accepts = new ArrayList<>();
         long bytes = 0;
-        for (long instance = index.after(first - 1); instance != 0 && instance <= last && bytes < bytesMax;
-                instance = index.after(instance)) {
+        for (long instance = index.after(first - 1); instance != 0 && instance <= last && bytes < bytesMax; instance =
+                index.after(instance)) {
             Place place = Objects.requireNonNull(index.find(instance));
             if (place.segment() < segmentEnd) {
                 AcceptedEntry accept = reader(place.segment()).acceptAt(place.offset(), instance);
