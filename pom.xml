@@ -119,6 +119,7 @@
     <synod.test.forks>1</synod.test.forks>
     <!-- The unit tests of most modules end before C2 would pay, and it would take the processor from the module beside them. -->
     <synod.test.jit-args>-XX:TieredStopAtLevel=1</synod.test.jit-args>
+    <synod.mutations.tmp>${java.io.tmpdir}</synod.mutations.tmp>
     <!-- Tests that run for long enough use C2, which takes less time if it inlines as little as it does in the services. -->
     <synod.test.little-inlining>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</synod.test.little-inlining>
     <synod.test.heap>-Xmx1g</synod.test.heap>
@@ -544,6 +545,35 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-toolchains-plugin</artifactId>
           <version>${maven-toolchains-plugin.version}</version>
+        </plugin>
+        <!-- For .ci/mutations, which names the classes that PIT changes and the tests that must notice. -->
+        <plugin>
+          <groupId>org.pitest</groupId>
+          <artifactId>pitest-maven</artifactId>
+          <version>${pitest.version}</version>
+          <dependencies>
+            <dependency>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-junit5-plugin</artifactId>
+              <version>${pitest-junit5-plugin.version}</version>
+            </dependency>
+          </dependencies>
+          <configuration>
+            <crossModule>true</crossModule>
+            <avoidCallsTo>io.synod.logging</avoidCallsTo>
+            <parseSurefireConfig>false</parseSurefireConfig>
+            <parseSurefireArgLine>false</parseSurefireArgLine>
+            <argLine>${synod.test.jvm-args} ${synod.test.jit-args} -Djava.io.tmpdir=${synod.mutations.tmp} -Dlogback.configurationFile=warnings-only.xml</argLine>
+            <outputFormats>CSV,HTML</outputFormats>
+          </configuration>
+          <executions>
+            <execution>
+              <phase>process-test-classes</phase>
+              <goals>
+                <goal>mutationCoverage</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
       </plugins>
     </pluginManagement>

@@ -24,6 +24,7 @@ jobs:
       matrix:
         package:
           - storage
+          - node.acceptor.wal
           - node.access
           - node.learner
           - node.learner.call

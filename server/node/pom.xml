@@ -119,12 +119,9 @@
         <synod.sweep>.</synod.sweep>
       </properties>
     </profile>
-    <!-- For .ci/mutations, which names the classes that PIT changes and the tests that must notice. -->
+    <!-- Runs PIT for .ci/mutations. -->
     <profile>
       <id>mutations</id>
-      <properties>
-        <synod.mutations.tmp>${java.io.tmpdir}</synod.mutations.tmp>
-      </properties>
       <dependencies>
         <dependency>
           <groupId>org.junit.platform</groupId>
@@ -137,34 +134,12 @@
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
-            <version>${pitest.version}</version>
-            <dependencies>
-              <dependency>
-                <groupId>org.pitest</groupId>
-                <artifactId>pitest-junit5-plugin</artifactId>
-                <version>${pitest-junit5-plugin.version}</version>
-              </dependency>
-            </dependencies>
             <configuration>
               <!-- Most tests of the storage module's classes are here, so one run has the classes and tests of both. -->
-              <crossModule>true</crossModule>
               <additionalClasspathElements>
                 <element>${project.basedir}/../storage/target/test-classes</element>
               </additionalClasspathElements>
-              <avoidCallsTo>io.synod.logging</avoidCallsTo>
-              <parseSurefireConfig>false</parseSurefireConfig>
-              <parseSurefireArgLine>false</parseSurefireArgLine>
-              <argLine>${synod.test.jvm-args} ${synod.test.jit-args} -Djava.io.tmpdir=${synod.mutations.tmp} -Dlogback.configurationFile=warnings-only.xml -Dsynod.flips=${synod.flips}</argLine>
-              <outputFormats>CSV,HTML</outputFormats>
             </configuration>
-            <executions>
-              <execution>
-                <phase>process-test-classes</phase>
-                <goals>
-                  <goal>mutationCoverage</goal>
-                </goals>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -103,5 +103,17 @@
         <synod.simulation.percent>100</synod.simulation.percent>
       </properties>
     </profile>
+    <!-- Runs PIT for .ci/mutations on the stores, whose tests need the simulated disk. -->
+    <profile>
+      <id>mutations-on-simulated-disks</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
