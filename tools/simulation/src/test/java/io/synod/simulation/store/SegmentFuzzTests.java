@@ -43,7 +43,7 @@ class SegmentFuzzTests {
             Path victim = random.oneOf(files);
             for (Path file : files) {
                 byte[] bytes = sound.getOrDefault(file, new byte[0]).clone();
-                Files.write(file, file.equals(victim) ? mutated(ByteBuffer.wrap(bytes), random) : bytes);
+                Files.write(file, file.equals(victim) ? mutated(bytes, random) : bytes);
             }
             try (WriteAheadLog log = life.start()) {
                 var _ = log.read(1, Integer.MAX_VALUE);
@@ -61,7 +61,8 @@ class SegmentFuzzTests {
         assertThat(refused).isBetween(ROUNDS / 10, ROUNDS * 9 / 10);
     }
 
-    private static byte[] mutated(ByteBuffer bytes, SeededRandom random) {
+    private static byte[] mutated(byte[] segment, SeededRandom random) {
+        ByteBuffer bytes = ByteBuffer.wrap(segment);
         int block = random.between(0, bytes.limit() / BLOCK_BYTES - 1) * BLOCK_BYTES;
         while (bytes.getLong(block) != bytes.getLong(0)) {
             block -= BLOCK_BYTES;
@@ -81,6 +82,6 @@ class SegmentFuzzTests {
             bytes.putInt(block + CHECKSUM_AT,
                     (int) checksum.getValue() ^ Long.hashCode(bytes.getLong(block + SEGMENT_AT)));
         }
-        return bytes.array();
+        return segment;
     }
 }

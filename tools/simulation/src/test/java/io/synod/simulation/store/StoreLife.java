@@ -17,7 +17,6 @@ import io.synod.simulation.node.AcceptorDisk;
 import io.synod.simulation.node.CheckedAcceptorStore;
 import io.synod.simulation.random.SeededRandom;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -147,7 +147,7 @@ record Commit(Place place, int segmentBytes, long number, long oldestSegment, in
     }
 
     private static Bytes take(ByteBuffer in, int length) {
-        Bytes taken = Bytes.wrap(in.array(), in.position(), length);
+        Bytes taken = Bytes.wrap(in.array(), in.arrayOffset() + in.position(), length);
         in.position(in.position() + length);
         return taken;
     }
