@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,9 +106,14 @@ class StartScrubTests {
     @Test
     void otherDamageIsNamedWithTheWayOutForAsLongAsItLasts() throws Exception {
         Path segment = directory.resolve(REPLICA + "/acceptor/store/wal/0000000001.wal");
-        Path away = Files.move(segment, directory.resolve("away"));
-        assertThat(scrub()).contains(segment + " is missing", "rejoin acceptor 0");
-        Files.move(away, segment);
+        byte[] sound = Files.readAllBytes(segment);
+        int end = sound.length;
+        while (sound[end - 1] == 0) {
+            end--;
+        }
+        Files.write(segment, new byte[end], StandardOpenOption.WRITE);
+        assertThat(scrub()).contains(segment + " has lost the batch", "rejoin acceptor 0");
+        Files.write(segment, Arrays.copyOf(sound, end), StandardOpenOption.WRITE);
         Path note = Files.writeString(directory.resolve(REPLICA + "/learner/new-log.properties"), "x");
         assertThat(scrub()).contains(note.toString());
         Files.delete(note);
