@@ -63,7 +63,7 @@ class HostLimitsIT {
                 Await.until("the acceptor names the cause", SOON, () -> cluster.log(REPLICA).lines().anyMatch(
                         line -> line.contains("refuses new instances") && line.contains("Too many open files")));
                 // The disk is looked at twice a second, and the lack of files lasts for several looks.
-                var _ = submit.process().waitFor(Duration.ofSeconds(10));
+                var _ = submit.process().waitFor(Duration.ofSeconds(3));
             } finally {
                 for (Socket socket : held) {
                     socket.close();

@@ -151,10 +151,18 @@ public final class WriteAheadLog implements AcceptorTable {
     @Override
     public void maintain() throws IOException {
         try {
-            pool.release(writer.oldestSegment());
-            pool.reserve(writer.written());
+            keepSpares();
         } finally {
             mark();
+        }
+    }
+
+    /** Only an attempt to make a spare tells whether the store is full, so no failure before it may skip it. */
+    private void keepSpares() throws IOException {
+        try {
+            pool.release(writer.oldestSegment());
+        } finally {
+            pool.reserve(writer.written());
         }
     }
 

@@ -393,6 +393,18 @@ class DurableAcceptorStoreTests {
         }
     }
 
+    /** Without file descriptors, the old segments cannot even be listed. */
+    @Test
+    void aStoreThatCannotFreeOldSegmentsStillSaysThatItIsFullAndMakesSpares() throws IOException {
+        Path obstacle = blockNewSegments();
+        Files.createDirectories(StoreBench.segment(directory(), 0).resolve("x"));
+        try (StoreBench bench = StoreBench.open(directory())) {
+            await().until(bench.stored::isFull);
+            Files.delete(obstacle);
+            await().until(() -> !bench.stored.isFull());
+        }
+    }
+
     /** F06: what was not written because the disk was full puts nothing in doubt that was. */
     @Test
     void afterAFullDiskTheNextStartGoesOn() throws IOException {
