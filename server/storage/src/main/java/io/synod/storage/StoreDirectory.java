@@ -279,9 +279,12 @@ public final class StoreDirectory implements AutoCloseable {
         if (what.contains(TOO_MANY_FILES)) {
             return lacksFiles(path, what, cause);
         }
+        String advised = what + " (if a file is only missing, put it back and start again)";
+        // A learner repairs what it can by itself, but a replica's acceptor waits for its operator.
+        String damage = "the store in " + path + " is damaged: "
+                + (identity.role() == RoleType.ACCEPTOR ? advised : what);
         return new StoreUnusableException("the store in " + path + " is damaged, and what is left of it is not used: "
-                + what + " (if a file is only missing, put it back and start again)" + wayBack(identity),
-                ReadFailures.isOfTheHost(cause) ? null : "the store in " + path + " is damaged: " + what, cause);
+                + advised + wayBack(identity), ReadFailures.isOfTheHost(cause) ? null : damage, cause);
     }
 
     /** Returns the advice for an operator whose store is damaged, to be appended to the description of the damage. */

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableSet;
 
 /**
  * Reads and checks a write-ahead log at a start, and changes no file. It tells a torn last commit, which was never
@@ -66,7 +67,8 @@ final class Recovery {
 
     /** Returns the last segment that begins with a whole commit. The files after it were prepared for later commits. */
     private long newestSegment() throws IOException {
-        for (long number : directory.segments().descendingSet()) {
+        NavigableSet<Long> numbers = directory.segments();
+        for (long number : numbers.descendingSet()) {
             try (SegmentReader reader = directory.read(number, window)) {
                 if (reader.commitAt(0) != null) {
                     return number;
@@ -74,7 +76,8 @@ final class Recovery {
             }
         }
         throw new DamagedLogException("no segment in " + directory.path() + " begins with a commit of the store that"
-                + " identity.properties names");
+                + " identity.properties names" + (numbers.isEmpty() || numbers.first() <= 1 ? ""
+                        : "; " + directory.segment(numbers.first() - 1) + " may be missing"));
     }
 
     private Scan scan(long segment) throws IOException {

@@ -393,6 +393,18 @@ class DurableAcceptorStoreTests {
         }
     }
 
+    @Test
+    void aStoreThatHasOnlyASpareLeftNamesTheSegmentToPutBack() throws IOException {
+        try (StoreBench _ = StoreBench.open(directory())) {
+            await().until(() -> Files.exists(StoreBench.segment(directory(), 2)));
+        }
+        Path segment = StoreBench.segment(directory(), 1);
+        Files.delete(segment);
+
+        assertThatThrownBy(() -> StoreBench.open(directory())).isInstanceOfSatisfying(StoreUnusableException.class,
+                refusal -> assertThat(refusal.damage()).contains(segment + " may be missing", "put it back"));
+    }
+
     /** Without file descriptors, the old segments cannot even be listed. */
     @Test
     void aStoreThatCannotFreeOldSegmentsStillSaysThatItIsFullAndMakesSpares() throws IOException {
