@@ -18,11 +18,13 @@ final class SimulatedChannel extends FileChannel {
     private final FileChannel cached;
     private final Medium.Handle file;
     private final Set<? extends OpenOption> options;
+    private final Runnable onClose;
 
-    SimulatedChannel(FileChannel cached, Medium.Handle file, Set<? extends OpenOption> options) {
+    SimulatedChannel(FileChannel cached, Medium.Handle file, Set<? extends OpenOption> options, Runnable onClose) {
         this.cached = cached;
         this.file = file;
         this.options = options;
+        this.onClose = onClose;
     }
 
     @Override
@@ -138,6 +140,7 @@ final class SimulatedChannel extends FileChannel {
 
     @Override
     protected void implCloseChannel() throws IOException {
+        onClose.run();
         cached.close();
     }
 }

@@ -84,6 +84,11 @@ public final class SimulatedFileSystem extends FileSystem {
         medium.cutPower(SimulatedPath.unwrap(volume), random);
     }
 
+    /** Returns how many channels were opened and not closed. */
+    public int openChannels() {
+        return provider.openChannels();
+    }
+
     Path wrap(Path cached) {
         return new SimulatedPath(this, cached);
     }

@@ -29,6 +29,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Hands the reads of a {@link SimulatedFileSystem} to Jimfs, and its changes and syncs to a {@link Medium}. */
 final class SimulatedProvider extends FileSystemProvider {
@@ -46,6 +47,7 @@ final class SimulatedProvider extends FileSystemProvider {
 
     private final SimulatedFileSystem system;
     private final Medium medium;
+    private final AtomicInteger openChannels = new AtomicInteger();
 
     SimulatedProvider(SimulatedFileSystem system, Medium medium) {
         this.system = system;
@@ -69,7 +71,13 @@ final class SimulatedProvider extends FileSystemProvider {
         } else {
             channel = FileChannel.open(cached, options, attributes);
         }
-        return new SimulatedChannel(channel, handle(cached, options), options);
+        Medium.Handle file = handle(cached, options);
+        openChannels.incrementAndGet();
+        return new SimulatedChannel(channel, file, options, openChannels::decrementAndGet);
+    }
+
+    int openChannels() {
+        return openChannels.get();
     }
 
     static boolean isDirect(OpenOption option) {
