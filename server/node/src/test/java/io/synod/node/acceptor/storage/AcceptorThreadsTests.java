@@ -71,7 +71,8 @@ class AcceptorThreadsTests {
             Thread.currentThread().interrupt();
             try (StoreBench bench = StoreBench.open(store)) {
                 assertThat(Thread.interrupted()).isTrue();
-                assertThat(bench.recovered).isEqualTo(StoreBench.after(store.equals(old) ? OldStores.small() : List.of()));
+                assertThat(bench.recovered)
+                        .isEqualTo(StoreBench.after(store.equals(old) ? OldStores.small() : List.of()));
             }
         }
     }
