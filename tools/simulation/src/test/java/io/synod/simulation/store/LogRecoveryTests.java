@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a start of the write-ahead log cuts, and what it refuses (rules A2 to A5). */
 class LogRecoveryTests {
 
-    private enum Marking {
+    enum Marking {
         MAINTENANCE, CLOSE, SCRUB_OF_A_LOST_MARK
     }
 
