@@ -52,10 +52,12 @@ class InitTlsIT {
                     "$0" submit --cluster orders/cluster.yml --deadline 60s '1 Elm Street' > /dev/null
                     "$0" tail --url "synods://$(< orders/ops.token)@127.0.0.1:%d?ca=orders/authority.pem"
                     """.formatted(httpPort)).output()).contains("\t1 Elm Street");
+            // Bash writes line by line, and the replica closes after the first, so "cat" sends the request at once.
             assertThat(run("""
-                    exec 3<> /dev/tcp/127.0.0.1/%d
                     printf 'GET /api/values HTTP/1.0\\r\\nAuthorization: Bearer %%s\\r\\n\\r\\n' \\
-                      "$(< orders/ops.token)" >&3
+                      "$(< orders/ops.token)" > request
+                    exec 3<> /dev/tcp/127.0.0.1/%d
+                    cat request >&3
                     cat <&3
                     """.formatted(httpPort)).output()).contains("requires TLS").doesNotContain("Elm");
         } finally {
