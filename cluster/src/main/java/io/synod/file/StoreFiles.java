@@ -281,6 +281,15 @@ public final class StoreFiles {
         return exists(directory) ? walk(directory) : List.of();
     }
 
+    /** Returns the entries of a directory, in the order of their names. */
+    public static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
     private static List<Path> walk(Path directory) throws IOException {
         try (Stream<Path> walk = Files.walk(directory)) {
             return walk.sorted().toList();

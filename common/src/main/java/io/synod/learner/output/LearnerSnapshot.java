@@ -66,6 +66,11 @@ public final class LearnerSnapshot implements LearnerOutput {
         return length;
     }
 
+    /** Returns the state as it is held, without a copy. */
+    public List<Bytes> parts() {
+        return parts;
+    }
+
     /** Writes the state into a buffer, which must have room for {@link #length()} bytes. */
     public void writeTo(ByteBuffer out) {
         for (Bytes part : parts) {

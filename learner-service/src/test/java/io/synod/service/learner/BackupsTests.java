@@ -16,8 +16,8 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.repair.StoreInspection;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.node.learner.storage.DurableLearnerStore;
-import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreReports;
 import io.synod.node.problem.ProblemException;
@@ -106,7 +106,7 @@ class BackupsTests {
         store = new DurableLearnerStore(directory,
                 new StoreIdentity("orders", RoleType.LEARNER, 0, new StorageId(1, 2),
                         new CommitTag(0x1122334455L, -77)),
-                () -> new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), _ -> {}, null, LogEngine.ROCKS,
+                () -> new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), _ -> {}, null, LogTable.Opener.SEGMENTS,
                 Scheduler.SYSTEM);
         store.recover();
         Reports reports = new Reports(new CountDownLatch(1));

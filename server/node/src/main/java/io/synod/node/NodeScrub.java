@@ -1,7 +1,6 @@
 package io.synod.node;
 
 import io.synod.logging.Logger;
-import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.newlog.NewLogNote;
 import io.synod.node.part.NodeDescription;
 import io.synod.protocol.RoleType;
@@ -56,10 +55,9 @@ public final class NodeScrub {
         }
     }
 
-    /** Returns the damage that this scrub or the learner's could not repair, with the way out; null for none. */
+    /** Returns the damage that this scrub could not repair, with the way out; null for none. */
     public @Nullable String damage() {
-        Scrubber learner = node.core().description().has(RoleType.LEARNER) ? node.learner().repairs().scrubber() : null;
-        return damage != null || learner == null ? damage : learner.startDamage();
+        return damage;
     }
 
     void stop() {

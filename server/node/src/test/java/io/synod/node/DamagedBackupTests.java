@@ -8,7 +8,6 @@ import io.synod.answer.BackupManifest;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.storage.CopyCheck;
-import io.synod.node.learner.storage.LogEngine;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
@@ -96,8 +95,8 @@ class DamagedBackupTests {
             InstanceRanges holes = learner.held().holding().holes();
             assertThat(holes).hasToString(copy.holes());
             Path files = directory.resolve(LEARNER + "/learner/backup/copy-copy");
-            assertThat(CopyCheck.stateAfter(files, copy.instance(), LogEngine.ROCKS).values()).isEqualTo(50_000);
-            assertThatThrownBy(() -> CopyCheck.stateAfter(files, holes.last(), LogEngine.ROCKS))
+            assertThat(CopyCheck.stateAfter(files, copy.instance()).values()).isEqualTo(50_000);
+            assertThatThrownBy(() -> CopyCheck.stateAfter(files, holes.last()))
                     .hasMessageContaining("can continue after instance " + (holes.first() - 1) + " or ");
         }
     }

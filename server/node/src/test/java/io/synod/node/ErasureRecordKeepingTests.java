@@ -13,7 +13,6 @@ import io.synod.backup.BackupLayout;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.storage.CopyCheck;
-import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.newlog.NewLog;
 import io.synod.node.newlog.NewLogs;
 import io.synod.node.reading.ErasureReports;
@@ -213,7 +212,7 @@ class ErasureRecordKeepingTests {
     private static StagedLevel levelFromThree(LearnerPart learner, Continuation next) throws Exception {
         var _ = learner.backups().take("copy", false);
         Path identity = Objects.requireNonNull(learner.backups().file("copy", BackupLayout.IDENTITY));
-        return CopyCheck.levelToBegin(identity.resolve("../..").normalize(), next, 3, LogEngine.ROCKS);
+        return CopyCheck.levelToBegin(identity.resolve("../..").normalize(), next, 3);
     }
 
     private static NewLog newLog(InProcessCluster cluster, Continuation continuation) {

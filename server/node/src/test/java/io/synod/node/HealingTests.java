@@ -13,7 +13,6 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.storage.CopyCheck;
-import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.ReaderBudget;
@@ -70,7 +69,7 @@ class HealingTests {
                 assertThat(cluster.healing(id).fetchedBytes()).as("two blocks of 4 KB").isLessThan(16 << 10);
             }
             cluster.stop(0);
-            assertThat(CopyCheck.read(cluster.data(0), LogEngine.ROCKS).first()).isEqualTo(1);
+            assertThat(CopyCheck.read(cluster.data(0)).first()).isEqualTo(1);
             assertThat(cluster.data(0).resolve("store/unreadable")).doesNotExist();
         }
     }

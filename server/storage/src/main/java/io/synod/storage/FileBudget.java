@@ -16,8 +16,8 @@ public record FileBudget(long limit) {
     private static final int CONNECTIONS_MAX = 8_192;
     private static final int RESERVE = 2_048;
 
-    /** RocksDB holds the index of each open file in memory, so this also bounds that memory. */
-    private static final int SORTED_FILES_MAX = 1_024;
+    /** Each open segment keeps a kilobyte of its table in memory. */
+    private static final int SEGMENTS_MAX = 1_024;
 
     /** Returns the budget of this process. A system that does not tell its limit is taken to have just enough. */
     public static FileBudget ofThisProcess() {
@@ -35,7 +35,7 @@ public record FileBudget(long limit) {
     }
 
     /** Returns how many files a learner's store keeps open. The acceptor, the index and the JVM get as many. */
-    int sortedFiles() {
-        return (int) Math.min(SORTED_FILES_MAX, (limit - connections()) / 2);
+    public int segments() {
+        return (int) Math.min(SEGMENTS_MAX, (limit - connections()) / 2);
     }
 }

@@ -121,7 +121,7 @@ public final class RocksEngine implements AutoCloseable {
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setKeepLogFileNum(2);
         if (identity.role() == RoleType.LEARNER) {
             // With a bound, RocksDB opens most files only when they are read. An old acceptor has few files.
-            options.setMaxOpenFiles(FileBudget.ofThisProcess().sortedFiles()).setTableCacheNumshardbits(2)
+            options.setMaxOpenFiles(FileBudget.ofThisProcess().segments()).setTableCacheNumshardbits(2)
                     .setSkipStatsUpdateOnDbOpen(true);
         }
         if (Activities.areRecorded()) {

@@ -103,18 +103,11 @@ public final class StartCheck {
             throw new DamageException(engine.identity(), damage);
         }
         Path identity = engine.directory().resolveSibling(StoreDirectory.IDENTITY);
-        repairIdentity(identity, engine.identity());
+        engine.identity().repair(identity);
         Path reached = identity.resolveSibling("reached");
         String number = Files.notExists(reached) ? "0" : StoreFiles.read(reached).strip();
         if (!number.matches("\\d{1,18}") || Long.parseLong(number) > engine.lastCommit() + 1) {
             rewrite(reached, List.of(Long.toString(engine.lastCommit())));
-        }
-    }
-
-    /** Writes the file of a store's identity anew if it is missing or has changed. */
-    public static void repairIdentity(Path file, StoreIdentity identity) throws IOException {
-        if (Files.notExists(file) || !StoreFiles.read(file).lines().toList().equals(identity.toLines())) {
-            rewrite(file, identity.toLines());
         }
     }
 

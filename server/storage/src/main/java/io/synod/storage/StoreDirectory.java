@@ -2,7 +2,6 @@ package io.synod.storage;
 
 import io.synod.backup.BackupLayout;
 import io.synod.file.StoreFiles;
-import io.synod.logging.Logger;
 import io.synod.protocol.RoleType;
 import java.io.File;
 import java.io.IOException;
@@ -38,22 +37,13 @@ import org.jspecify.annotations.Nullable;
  *     wal.forming/            that log, while a store of an earlier format is converted
  * </pre>
  *
- * A learner's has the following. An acceptor's store of an earlier format has the first four, until it is converted.
+ * A learner's has these:
  *
  * <pre>
- *     engine/                 the files of RocksDB
- *     synced                  the last commit that was synced ({@link SyncedMark})
- *     reached                 a start found that all commits before this one were durable ({@link CommitTag})
- *     failed                  exists if a commit failed; holds the cause
- *     sorted.forming          a file that is written to become an engine file ({@link SortedFiles})
- *     patch.forming           likewise, for records that an erasure replaces ({@link FilePurge})
+ *     log/                    its segments, its snapshots and their state
  *     retention               the limits that the learner last ran with
  *     configured              the limits of its configuration that have had their effect
  *     erasures                the record of erasures, once the log has had one
- *     damaged                 exists if the engine cannot be trusted to know its files; holds the cause
- *     log-id                  the log of the store, in case the engine's own record is lost
- *     rebuilt-N               empty; exists while the store is filled from {@code remnant-N}
- *     dropped/                the damaged and missing files that the engine no longer lists
  *     ended-LOG               empty; exists if the node was told that this log has ended
  * </pre>
  *
@@ -62,9 +52,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreDirectory implements AutoCloseable {
 
-    /** Makes a new engine, or an acceptor's write-ahead log, in a directory that does not exist. */
+    /** Makes an acceptor's or a learner's empty log in a directory that does not exist. */
     @FunctionalInterface
-    public interface EngineMaker {
+    public interface LogMaker {
         void make(Path directory, StoreIdentity identity) throws IOException;
     }
 
@@ -80,11 +70,13 @@ public final class StoreDirectory implements AutoCloseable {
     /** The name of the file in which a learner keeps the first instance of each stream. */
     public static final String ORIGINS = "stream-origins";
 
+    /** The name of the folder that has a learner's segments. */
+    public static final String LOG = "log";
+
     private static final String WAL = "wal";
     private static final String TOO_MANY_FILES = "Too many open files";
     /** The lock lies behind the holder's name, because Windows lets no other process read locked bytes. */
     private static final int NAME_BYTES_MAX = 64;
-    private static final Logger logger = Logger.of(StoreDirectory.class);
 
     private final Path path;
     private final FileChannel guardFile;
@@ -104,12 +96,12 @@ public final class StoreDirectory implements AutoCloseable {
      * @param fresh the identity of a new store; an existing store must be of the same cluster, role and id
      * @throws StoreUnusableException if the directory is in use, foreign, damaged, or cannot be used
      */
-    public static StoreDirectory open(Path path, StoreIdentity fresh, EngineMaker maker) {
+    public static StoreDirectory open(Path path, StoreIdentity fresh, LogMaker maker) {
         return open(path, fresh, maker, () -> {});
     }
 
     /** Opens a store as the method above does, after some work under the directory's lock. */
-    public static StoreDirectory open(Path path, StoreIdentity fresh, EngineMaker maker, Preparation preparation) {
+    public static StoreDirectory open(Path path, StoreIdentity fresh, LogMaker maker, Preparation preparation) {
         FileChannel guardFile = null;
         FileChannel lockFile = null;
         try {
@@ -205,7 +197,7 @@ public final class StoreDirectory implements AutoCloseable {
         return text.isEmpty() ? "the lock file does not name it" : text;
     }
 
-    private static StoreIdentity identity(Path path, StoreIdentity fresh, EngineMaker maker) throws IOException {
+    private static StoreIdentity identity(Path path, StoreIdentity fresh, LogMaker maker) throws IOException {
         Path store = path.resolve(BackupLayout.STORE);
         if (Files.notExists(store)) {
             make(path, store, fresh, maker);
@@ -234,12 +226,12 @@ public final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    private static void make(Path path, Path store, StoreIdentity fresh, EngineMaker maker) throws IOException {
+    private static void make(Path path, Path store, StoreIdentity fresh, LogMaker maker) throws IOException {
         Path forming = path.resolve("store.forming");
         // No role has voted with a store that an earlier start did not finish creating.
         StoreFiles.deleteTree(forming);
         StoreFiles.createUnsyncedDirectory(forming);
-        maker.make(forming.resolve(fresh.role() == RoleType.ACCEPTOR ? WAL : "engine"), fresh);
+        maker.make(forming.resolve(fresh.role() == RoleType.ACCEPTOR ? WAL : LOG), fresh);
         StoreFiles.write(forming.resolve(IDENTITY), fresh.toLines());
         StoreFiles.move(forming, store);
         // Whoever has made the directory may not have synced its name.
@@ -251,9 +243,6 @@ public final class StoreDirectory implements AutoCloseable {
             throw new StoreUnusableException(property(fresh) + " is '" + path + "', which holds the store of "
                     + identity.owner() + "; this is " + fresh.owner() + ": set another directory. If the store has "
                     + "always been this node's, " + file(IDENTITY) + " is damaged" + wayBack(fresh));
-        }
-        if (identity.role() != RoleType.ACCEPTOR && !Files.isDirectory(engine())) {
-            throw damaged(engine() + " is missing", null);
         }
         if (!Files.notExists(file("damaged"))) {
             throw damaged(StoreFiles.read(file("damaged")).strip(), null);
@@ -310,6 +299,11 @@ public final class StoreDirectory implements AutoCloseable {
     /** Returns the directory of an acceptor's write-ahead log. */
     public Path wal() {
         return file(WAL);
+    }
+
+    /** Returns the directory of a learner's segments. */
+    public Path log() {
+        return file(LOG);
     }
 
     /** Copies the store's identity and its notes, but no file that tracks commits. */
@@ -396,16 +390,6 @@ public final class StoreDirectory implements AutoCloseable {
                 throw damaged("commit " + commit + " was durable and cannot be read, because a write-ahead log (*.log)"
                         + " in " + engine() + " is missing or cut short", null);
             }
-        }
-    }
-
-    /** Notes that RocksDB failed a commit, so that no process opens the store again. A bad disk may lose the note. */
-    public void markFailed(Throwable cause) {
-        try {
-            StoreFiles.write(file("failed"), List.of("a commit failed: " + cause));
-        } catch (IOException e) {
-            logger.error("The store's failure could not be recorded in {} either ({}): make sure that this {} is not"
-                    + " started on that store again", path, e.toString(), StoreIdentity.name(identity.role()));
         }
     }
 

@@ -1,10 +1,12 @@
 package io.synod.storage;
 
 import io.synod.file.StoreFiles;
+import io.synod.logging.Logger;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -25,10 +27,10 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
 
     /**
      * The formats of whole stores, including their records. Format 2 adds the watermark and the memberships to an
-     * acceptor's records, and names to checkpoints. In format 3, an acceptor has a write-ahead log in place of RocksDB.
+     * acceptor's records, and names to checkpoints. In format 3, an acceptor has a write-ahead log in
+     * place of RocksDB, and a learner has segments.
      */
-    private static final int ACCEPTOR_FORMAT = 3;
-    private static final int LEARNER_FORMAT = 2;
+    private static final int FORMAT = 3;
 
     private static final int HEX = 16;
 
@@ -47,14 +49,18 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
         return List.of(
                 "# The store of " + name(role) + " " + id
                         + ". It is bound to what stands here; to change it is to damage the store.",
-                "format=" + formatOf(role), "cluster=" + escaped(cluster), name(role) + "=" + id,
+                "format=" + FORMAT, "cluster=" + escaped(cluster), name(role) + "=" + id,
                 "storage.generation=" + storageId.generation(),
                 "storage.random=" + Long.toHexString(storageId.random()),
                 "tag.high=" + Long.toHexString(tag.high()), "tag.low=" + Long.toHexString(tag.low()));
     }
 
-    private static int formatOf(RoleType role) {
-        return role == RoleType.ACCEPTOR ? ACCEPTOR_FORMAT : LEARNER_FORMAT;
+    /** Writes the file of this identity anew if it is missing or has changed. */
+    public void repair(Path file) throws IOException {
+        if (Files.notExists(file) || !StoreFiles.read(file).lines().toList().equals(toLines())) {
+            Logger.of(StoreIdentity.class).error("{} is damaged, and is written anew", file);
+            StoreFiles.write(file, toLines());
+        }
     }
 
     /** Returns the store's owner, in words. */
@@ -97,9 +103,9 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
             properties.load(new StringReader(text));
             int format = Integer.parseInt(required(properties, "format"));
             RoleType role = role(properties);
-            if (format < 1 || format > formatOf(role)) {
+            if (format < 1 || format > FORMAT) {
                 throw new IOException("its format is " + format + ", and this version of Synod reads up to "
-                        + formatOf(role) + ": start the version that wrote it, or a later one");
+                        + FORMAT + ": start the version that wrote it, or a later one");
             }
             StorageId storageId = new StorageId(Long.parseLong(required(properties, "storage.generation")),
                     number(properties, "storage.random"));
@@ -111,10 +117,10 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
         }
     }
 
-    /** Returns the format that a file names less the present format of this role; 0 if the file names none. */
+    /** Returns the format that a file names less the present format; 0 if the file names none. */
     int formatsAheadIn(Path file) throws IOException {
         return StoreFiles.read(file).lines().filter(line -> line.matches("format=\\d{1,9}"))
-                .mapToInt(line -> Integer.parseInt(line.substring("format=".length())) - formatOf(role)).findFirst()
+                .mapToInt(line -> Integer.parseInt(line.substring("format=".length())) - FORMAT).findFirst()
                 .orElse(0);
     }
 

@@ -11,6 +11,6 @@ class FileBudgetTests {
     @CsvSource({"1024, 512", "8192, 6144", "65536, 8192", "9223372036854775807, 8192"})
     void connectionsLeaveFilesForTheStores(long files, int connections) {
         assertThat(new FileBudget(files).connections()).isEqualTo(connections);
-        assertThat(new FileBudget(files).sortedFiles()).isBetween(1, (int) Math.min(1_024, (files - connections) / 2));
+        assertThat(new FileBudget(files).segments()).isBetween(1, (int) Math.min(1_024, (files - connections) / 2));
     }
 }

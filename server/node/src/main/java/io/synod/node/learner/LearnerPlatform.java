@@ -1,7 +1,7 @@
 package io.synod.node.learner;
 
 import io.synod.node.learner.index.IndexEngine;
-import io.synod.node.learner.storage.LogEngine;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.node.part.NodeIdentity;
 import io.synod.runtime.thread.Scheduler;
 import java.util.random.RandomGenerator;
@@ -11,12 +11,12 @@ import java.util.random.RandomGenerator;
  *
  * @param random a generator that nobody can predict and that any thread may use
  */
-public record LearnerPlatform(Scheduler scheduler, LogEngine logEngine, IndexEngine.Opener indexEngine,
+public record LearnerPlatform(Scheduler scheduler, LogTable.Opener logTables, IndexEngine.Opener indexEngine,
         RandomGenerator random, LearnerMachines machines) {
 
     /** Returns the platform of production. */
     static LearnerPlatform of(NodeIdentity identity) {
-        return new LearnerPlatform(Scheduler.SYSTEM, LogEngine.ROCKS, IndexEngine.Opener.ROCKS,
+        return new LearnerPlatform(Scheduler.SYSTEM, LogTable.Opener.SEGMENTS, IndexEngine.Opener.ROCKS,
                 identity.secureRandom(), LearnerMachines.GENUINE);
     }
 }

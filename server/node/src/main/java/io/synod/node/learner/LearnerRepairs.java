@@ -72,7 +72,7 @@ public final class LearnerRepairs {
             var unused = walk.loop().execute(walk.learner()::takeSnapshot);
         }));
         instances = new MissingInstances(storage.store(), storage.copies(), walk, maintenance, holdings, peers, catchUp,
-                directory -> CopyReader.open(directory, onDisk.store().engine(), walk.log().logId(),
+                directory -> CopyReader.open(directory, walk.log().logId(),
                         settings.continuation()),
                 retention::knowsLimits, () -> walk.log().availability().isMember()
                         && storage.store().freeBytes() - SPARE_BYTES > 2 * settings.freeBytesMin());
@@ -121,7 +121,7 @@ public final class LearnerRepairs {
         Holding own = holdings.own();
         return new HistoryStatus(HoldingLines.of(own), own.holes().toString(),
                 instances == null ? 0 : instances.healedInstances(), instances == null ? 0 : instances.fetchedBytes(),
-                scrub, own.holes().intersection(storage.copies().salvaged()).toString());
+                scrub, own.holes().intersection(storage.copies().inRemnants()).toString());
     }
 
     private HistoryStatus.ScrubStatus statusOf(Scrubber scrubber) {

@@ -9,7 +9,6 @@ import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.MemoryLearnerStore;
 import io.synod.node.learner.storage.RetentionFiles;
 import io.synod.node.learner.storage.StoreCopies;
-import io.synod.node.learner.storage.StoreRebuild;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.retention.Retention;
@@ -52,20 +51,14 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
         StoreIdentity identity = StoreIdentity.draw(configuration.cluster(), RoleType.LEARNER, configuration.id(),
                 fresh, platform.random());
         DurableLearnerStore store = new DurableLearnerStore(configuration.directory(), identity, cutLimits::get,
-                commitTimes, configuration.continuation(), platform.logEngine(), platform.scheduler());
+                commitTimes, configuration.continuation(), platform.logTables(), platform.scheduler());
         closeLater.accept(store::close);
         closeLater.accept(copies::close);
         LearnerRecovery recovery;
         try {
             // Version 0.6.0 has left a second copy of small values here, and the recovery may need that room.
             StoreFiles.deleteTree(configuration.directory().resolve("backup/stream-excerpts"));
-            try {
-                recovery = store.recover();
-            } catch (StoreUnusableException refusal) {
-                StoreRebuild.run(refusal, configuration.directory(), identity, configuration.continuation(),
-                        configuration.freeBytesMin());
-                recovery = store.recover();
-            }
+            recovery = store.recover();
             copies.open();
         } catch (IOException e) {
             throw new StoreUnusableException("the copies that an earlier run has left cannot be deleted: " + e, e);

@@ -12,7 +12,6 @@ import io.synod.role.EndedLog;
 import io.synod.role.Output;
 import io.synod.runtime.Node;
 import io.synod.runtime.OutputSink;
-import io.synod.storage.EngineFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +46,7 @@ public record EndedLogNotes(List<Path> stores, Logger log) implements OutputSink
     /** Tells a node that has not started yet of every log that one of its stores notes as ended. */
     public void replayTo(Node node) throws IOException {
         for (Path store : stores) {
-            for (Path file : EngineFiles.files(store, "")) {
+            for (Path file : StoreFiles.list(store)) {
                 String name = String.valueOf(file.getFileName());
                 if (name.startsWith(PREFIX) && name.matches(PREFIX + "[0-9a-f]{16}")) {
                     LogId ended = LogId.parse(name.substring(PREFIX.length()));

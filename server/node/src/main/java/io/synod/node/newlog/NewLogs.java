@@ -12,7 +12,6 @@ import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointNotes;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.ErasureFile;
-import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.RetentionFiles;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreCopy;
@@ -22,7 +21,6 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
-import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
@@ -146,15 +144,15 @@ public final class NewLogs {
             throw ProblemException.conflict(ProblemType.OTHER_LOG,
                     "the backup is of the cluster '" + cluster + "', and this is '" + node.cluster().name() + "'");
         }
-        RocksEngine.handOver(store, node.id(), core.identity().drawStorageId());
-        CopyCheck.Held held = CopyCheck.read(path, LogEngine.ROCKS);
+        CopyCheck.handOver(path, node.id(), core.identity().drawStorageId());
+        CopyCheck.Held held = CopyCheck.read(path);
         if (!continuation.ends(held.log()) || held.last() < continuation.instance()) {
             throw ProblemException.conflict(ProblemType.OTHER_LOG, "the backup holds log " + held.log()
                     + " up to instance " + held.last() + ", and the new log is to take over " + continuation);
         }
         StoreFiles.syncTree(path);
         checked = continuation;
-        LogState state = CopyCheck.stateAfter(stagedPath(), next.continuation().instance(), LogEngine.ROCKS);
+        LogState state = CopyCheck.stateAfter(stagedPath(), next.continuation().instance());
         RetentionFiles.carryOver(node.learnerDirectory(), stagedPath());
         return state.nextLevel();
     }
@@ -167,7 +165,7 @@ public final class NewLogs {
      */
     public synchronized StagedLevel carryErasures(NewLog next, int reached) throws IOException {
         carryErasures(next);
-        return CopyCheck.levelToBegin(stagedPath(), next.continuation(), reached, LogEngine.ROCKS);
+        return CopyCheck.levelToBegin(stagedPath(), next.continuation(), reached);
     }
 
     private void carryErasures(NewLog next) throws IOException {

@@ -10,8 +10,8 @@ import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSources;
 import io.synod.node.learner.log.Selection;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.node.learner.storage.DurableLearnerStore;
-import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.StoreReports;
 import io.synod.node.policy.erasure.Erasures;
 import io.synod.protocol.Bytes;
@@ -58,7 +58,7 @@ public final class StoreReads implements StoreReports, LogSources, AutoCloseable
     private StoreReads(Path directory) {
         store = new DurableLearnerStore(directory,
                 new StoreIdentity("bench", RoleType.LEARNER, 0, new StorageId(1, 1), new CommitTag(0x1122334455L, -77)),
-                () -> ALL, _ -> {}, null, LogEngine.ROCKS, Scheduler.SYSTEM);
+                () -> ALL, _ -> {}, null, LogTable.Opener.SEGMENTS, Scheduler.SYSTEM);
         var _ = store.recover();
         log = new DeliveredLog(1 << 18, 64 << 20, store, null, this, Erasures::new);
         log.nameLog(new LogId(1));

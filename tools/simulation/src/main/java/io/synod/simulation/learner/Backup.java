@@ -1,10 +1,10 @@
 package io.synod.simulation.learner;
 
 import io.synod.node.learner.storage.CopyCheck;
-import io.synod.node.learner.storage.LogEngine;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
+import io.synod.simulation.disk.Engines;
 import io.synod.simulation.disk.LearnerDisk;
 
 /**
@@ -12,7 +12,7 @@ import io.synod.simulation.disk.LearnerDisk;
  *
  * @param engine reads the table of the disk
  */
-public record Backup(LearnerDisk disk, LogEngine engine) {
+public record Backup(LearnerDisk disk, Engines engine) {
 
     /** The log in which the last instance was delivered. */
     public LogId log() {
@@ -32,7 +32,7 @@ public record Backup(LearnerDisk disk, LogEngine engine) {
     /** Returns the protocol level of a log that continues from this backup. */
     public int levelFor(Continuation next) {
         return LearnerDisk.read(() -> CopyCheck.levelToBegin(disk.directory(), next,
-                CopyCheck.stateAfter(disk.directory(), next.instance(), engine).nextLevel(), engine)).level();
+                CopyCheck.stateAfter(disk.directory(), next.instance()).nextLevel())).level();
     }
 
     /** Fills the empty disk of a learner with the backup's contents. */

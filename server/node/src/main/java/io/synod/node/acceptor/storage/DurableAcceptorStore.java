@@ -238,7 +238,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
         try {
             // A store that has failed commits no repair, and has said so.
             if (table != null && directory != null && !failed) {
-                StartCheck.repairIdentity(directory.file(StoreDirectory.IDENTITY), directory.identity());
+                directory.identity().repair(directory.file(StoreDirectory.IDENTITY));
                 String damage = table.scrub(this::requireGoingOn);
                 if (!damage.isEmpty()) {
                     log.error("The acceptor's votes were copied to new segments, because {}", damage);

@@ -14,7 +14,6 @@ import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.LearnerStore;
-import io.synod.node.learner.storage.LogEngine;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreCopy;
 import io.synod.node.problem.ProblemException;
@@ -201,7 +200,7 @@ public final class Backups {
             throw new UnsoundException(e);
         }
         awaitErasures();
-        return describe(named, link(copy, durable), durable.engine());
+        return describe(named, link(copy, durable));
     }
 
     /** A backup that begins after an erasure must not have the erased values (rule E3). */
@@ -228,7 +227,7 @@ public final class Backups {
         return new Taken(directory, stored, begun);
     }
 
-    private BackupManifest describe(boolean named, Taken copy, LogEngine engine) throws IOException {
+    private BackupManifest describe(boolean named, Taken copy) throws IOException {
         CopyListing files = new CopyListing(copy.directory(), named ? checked.read() : Map.of(),
                 new ProgressLog(logger, scheduler::nanoTime));
         if (!named && files.newBytes() > UNNAMED_READ_BYTES_MAX) {
@@ -238,7 +237,7 @@ public final class Backups {
         }
         CopyCheck.Held held;
         try {
-            held = CopyCheck.read(copy.directory(), engine, file -> !named || files.sumIfNew(file));
+            held = CopyCheck.read(copy.directory(), file -> !named || files.sumIfNew(file));
         } catch (ResourceExhaustedException e) {
             throw e;
         } catch (IOException e) {

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Encodes the records of a learner's store, big-endian. Sizes are in bytes.
@@ -168,20 +169,15 @@ public final class LogRecords {
         return at;
     }
 
-    /** Returns how many bytes {@link #write(LearnerSnapshot, ByteBuffer)} writes. */
-    public static int length(LearnerSnapshot snapshot) {
-        return Long.BYTES + snapshot.length();
+    /** Returns the record of an instance without copying its batch. */
+    public static List<ByteBuffer> parts(Delivered delivered) {
+        return List.of(head(delivered).buffer(), delivered.batch().buffer());
     }
 
-    public static void write(LearnerSnapshot snapshot, ByteBuffer out) {
-        out.putLong(snapshot.logId().value());
-        snapshot.writeTo(out);
-    }
-
-    public static byte[] record(LearnerSnapshot snapshot) {
-        ByteBuffer out = ByteBuffer.allocate(length(snapshot));
-        write(snapshot, out);
-        return out.array();
+    /** Returns the record of a snapshot without copying its state, since a large array would make the collector pause. */
+    public static List<ByteBuffer> parts(LearnerSnapshot snapshot) {
+        return Stream.concat(Stream.of(ByteBuffer.wrap(number(snapshot.logId().value()))),
+                snapshot.parts().stream().map(Bytes::buffer)).toList();
     }
 
     public static LearnerSnapshot snapshot(long instance, byte[] record) {

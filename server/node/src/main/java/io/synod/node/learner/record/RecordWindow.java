@@ -5,7 +5,9 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.LogEntry;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -307,22 +309,18 @@ public final class RecordWindow {
     }
 
     /**
-     * Returns the record of an instance that the store still needs, in a direct buffer. The buffer is valid until the
-     * store reports the instance as stored.
-     *
-     * @param spare a direct buffer of at least {@link #length} bytes, which receives a record that spans chunks or lies
-     *     on the heap
+     * Returns the record of an instance that the store still needs, as views of the chunks that have it. They are valid
+     * until the store reports the instance as stored.
      */
-    public ByteBuffer record(long instance, ByteBuffer spare) {
-        int length = length(instance);
+    public List<ByteBuffer> parts(long instance) {
+        List<ByteBuffer> parts = new ArrayList<>(2);
         long offset = offsetOf(instance);
-        ByteBuffer chunk = Objects.requireNonNull(chunk(offset / chunkBytes));
-        int at = (int) (offset % chunkBytes);
-        if (chunk.isDirect() && length <= chunkBytes - at) {
-            return chunk.slice(at, length);
+        for (long end = offset + length(instance); offset < end; offset += parts.getLast().capacity()) {
+            int at = (int) (offset % chunkBytes);
+            parts.add(Objects.requireNonNull(chunk(offset / chunkBytes))
+                    .slice(at, (int) Math.min(end - offset, chunkBytes - at)));
         }
-        copy(offset, spare.clear().limit(length));
-        return spare;
+        return parts;
     }
 
     /** Fills a buffer up to its limit with the bytes from an offset on. It stops at a chunk that was given back. */

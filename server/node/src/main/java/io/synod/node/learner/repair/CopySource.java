@@ -86,7 +86,7 @@ final class CopySource {
      */
     private boolean beginAtSnapshot() throws IOException {
         LearnerSnapshot snapshot =
-                learner.log().last() == 0 && copy.holding().first() > 1 ? copy.newestSnapshot() : null;
+                learner.log().last() == 0 && copy.holding().first() > 1 ? copy.snapshotToBeginAt() : null;
         if (snapshot == null) {
             return false;
         }

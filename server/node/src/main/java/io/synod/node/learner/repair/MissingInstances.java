@@ -5,7 +5,6 @@ import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.storage.CopyReader;
-import io.synod.node.learner.storage.DroppedFiles;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreHealing;
@@ -44,7 +43,7 @@ public final class MissingInstances implements Need {
      */
     public record Filled(InstanceRanges offered, InstanceRanges gained, boolean hasMore) {}
 
-    private static final String DROPPED = "dropped files";
+    private static final String RETURNED = "files that have come back";
 
     private final StoreCopies copies;
     private final StoreHealing store;
@@ -57,6 +56,7 @@ public final class MissingInstances implements Need {
     private final Healer healer;
     private final BooleanSupplier hasCaughtUp;
     private final Map<CopyReader, CopySource> remnantSources = new ConcurrentHashMap<>();
+    private volatile long remnantsOpened;
 
     /**
      * Opens the remnants.
@@ -90,9 +90,12 @@ public final class MissingInstances implements Need {
     public List<String> sources(PeerAddresses peers) {
         Stream<String> useful = offers().entrySet().stream().filter(offer -> healer.next(offer.getValue()) != null)
                 .map(Map.Entry::getKey);
-        Stream<String> dropped = store.droppedFiles().isEmpty() ? Stream.empty() : Stream.of(DROPPED);
+        // An operator may put a file back as long as the learner lacks anything.
+        boolean looks = store.remnantsMade() != remnantsOpened || !holdings.own().holes().isEmpty()
+                || !copies.remnants().isEmpty();
+        Stream<String> returned = looks ? Stream.of(RETURNED) : Stream.empty();
         Stream<String> remnants = copies.remnants().stream().map(remnant -> remnant.directory().toString());
-        return Stream.concat(Stream.concat(remnants, useful), dropped).toList();
+        return Stream.concat(Stream.concat(remnants, useful), returned).toList();
     }
 
     private Map<String, Holding> offers() {
@@ -104,8 +107,8 @@ public final class MissingInstances implements Need {
 
     @Override
     public boolean take(String source) throws IOException, InterruptedException {
-        if (source.equals(DROPPED)) {
-            reviewDroppedFiles();
+        if (source.equals(RETURNED)) {
+            openNewRemnants();
             return false;
         }
         for (CopyReader remnant : copies.remnants()) {
@@ -130,13 +133,13 @@ public final class MissingInstances implements Need {
     }
 
     /**
-     * A remnant goes when the store has all of it that the learner is meant to keep. A salvaged store may also have the
+     * A remnant goes when the store has all of it that the learner is meant to keep. It may also have the
      * damaged bytes of last copies, within its log or after it. Only an erasure outweighs those within (rule K13).
      */
     private boolean dropIfSpent(CopyReader remnant) throws IOException, InterruptedException {
         Holding held = remnant.holding();
-        boolean keepsDamage = remnant.isSalvaged() && !log.erasures().hasAnyFrom(remnant.erasedThrough() + 1);
-        if (remnant.isSalvaged() && !hasCaughtUp.getAsBoolean()
+        boolean keepsDamage = !log.erasures().hasAnyFrom(remnant.erasedThrough() + 1);
+        if (!hasCaughtUp.getAsBoolean()
                 || !healer.isVerified(wantedOf(keepsDamage ? held.sound().union(held.holes()) : held.sound()))) {
             return false;
         }
@@ -145,16 +148,11 @@ public final class MissingInstances implements Need {
         return true;
     }
 
-    /** Dropped files go by the same rule as a remnant. Those that have come back become remnants. */
-    private void reviewDroppedFiles() throws IOException, InterruptedException {
-        List<DroppedFiles.Folder> spent = new ArrayList<>();
-        for (DroppedFiles.Folder folder : store.droppedFiles()) {
-            if (!store.lacksSnapshot() && healer.isVerified(wantedOf(folder.instances()))) {
-                spent.add(folder);
-            }
-        }
-        store.reviewDroppedFiles(spent);
+    private void openNewRemnants() throws IOException {
+        store.sortOutStrays();
+        long made = store.remnantsMade();
         copies.openRemnants(opener);
+        remnantsOpened = made;
     }
 
     /**

@@ -147,7 +147,7 @@ public final class PeerHoldings implements Need {
         }
         HeldLog held = own.get();
         holdings.put(held.learner(), held.holding());
-        return among(members.get(), holdings, silent, held.holding().holes().intersection(copies.salvaged()));
+        return among(members.get(), holdings, silent, held.holding().holes().intersection(copies.inRemnants()));
     }
 
     private static Census among(List<Integer> ids, Map<Integer, Holding> holdings, int silent,

@@ -6,16 +6,15 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.logging.Logger;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.peer.PeerAddresses;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.KeptRetention;
-import io.synod.node.learner.storage.LogTable;
 import io.synod.node.learner.storage.RetentionFiles;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.node.policy.repair.Scrub;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.CheckedLines;
-import io.synod.storage.StartCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +46,6 @@ public final class Scrubber implements Need {
     private final Scrub scrub;
     @GuardedBy("this")
     private long bytes;
-    private volatile @Nullable String startDamage;
     // Only the attempt under way uses the following fields.
     /** The checkpoints that the pass has yet to read; null until it has read the store's other files. */
     private @Nullable Queue<Checkpoint> unread;
@@ -147,20 +145,8 @@ public final class Scrubber implements Need {
 
     private long checkOtherFiles() throws IOException, InterruptedException {
         retention.mend();
-        try {
-            long read = maintenance.call(store.healing()::checkOtherFiles);
-            startDamage = null;
-            return read;
-        } catch (StartCheck.DamageException e) {
-            logger.error("The next start would meet damage: {}", e.getMessage());
-            startDamage = e.getMessage();
-            return 0;
-        }
-    }
-
-    /** Returns the damage that the last pass could not repair and a start would meet; null for none. */
-    public @Nullable String startDamage() {
-        return startDamage;
+        store.repairIdentity();
+        return maintenance.call(store.healing()::checkOtherFiles);
     }
 
     private synchronized long begin() {

@@ -71,7 +71,7 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         }
         repairer.await(() -> !isHealing(), HEALING_MAX);
         if (!holdings.census().returning().isEmpty()) {
-            throw ProblemException.unavailable("this learner is still rebuilding its store");
+            throw ProblemException.unavailable("this learner is still filling its store from a remnant");
         }
         InstanceRanges holes =
                 store.damage() == null ? InstanceRanges.NONE : maintenance.call(store.healing()::mendHoles);

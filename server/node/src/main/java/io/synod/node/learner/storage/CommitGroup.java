@@ -1,6 +1,7 @@
 package io.synod.node.learner.storage;
 
 import io.synod.learner.output.LearnerSnapshot;
+import io.synod.node.learner.segment.LogChange;
 import io.synod.node.part.ClusterClock;
 import io.synod.node.policy.retention.RetainedLog;
 import io.synod.node.policy.retention.RetainedLog.Drop;

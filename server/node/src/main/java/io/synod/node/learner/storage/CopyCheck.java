@@ -3,21 +3,25 @@ package io.synod.node.learner.storage;
 import io.synod.answer.StagedLevel;
 import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.CheckpointFiles;
+import io.synod.file.StoreFiles;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.record.LogRecords;
+import io.synod.node.learner.segment.LogCopy;
+import io.synod.node.learner.segment.LogReader;
+import io.synod.node.learner.segment.SegmentedLog;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
+import io.synod.protocol.StorageId;
 import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.membership.Continuation;
-import io.synod.storage.ListedFile;
+import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -38,13 +42,6 @@ public final class CopyCheck {
      */
     public record Held(LogId log, long first, long last, InstanceRanges holes) {}
 
-    /** Chooses the checkpoints and the files of the log that a check reads. */
-    @FunctionalInterface
-    public interface Choice {
-        /** Is asked just before the file would be read, so that the caller can share that read of the disk. */
-        boolean includes(Path file) throws IOException;
-    }
-
     private CopyCheck() {}
 
     /**
@@ -53,54 +50,30 @@ public final class CopyCheck {
      * @param directory the copy, on which no learner runs
      * @throws IOException if something is missing or damaged
      */
-    public static Held read(Path directory, LogEngine engine) throws IOException {
-        return read(directory, engine, file -> true);
+    public static Held read(Path directory) throws IOException {
+        return read(directory, file -> true);
     }
 
     /** Reads a copy as the method above does, except for the files that are not chosen. */
-    public static Held read(Path directory, LogEngine engine, Choice choice) throws IOException {
+    public static Held read(Path directory, LogCopy.Choice choice) throws IOException {
         for (Path checkpoint : CheckpointFiles.in(directory.resolve(CheckpointStore.DIRECTORY))) {
             if (choice.includes(checkpoint) && !CheckpointFiles.isLostList(checkpoint)) {
                 CheckpointFiles.requireReadable(checkpoint);
             }
         }
         var unused = RetentionFiles.checked(directory);
-        engine.requireWhole(engineIn(directory), identityIn(directory));
-        try (LogTable table = open(directory, engine)) {
-            LogTable.Loaded loaded = table.load();
+        try (LogCopy table = open(directory)) {
+            LogReader.Loaded loaded = table.load();
             String fault = loaded.fault();
             if (!fault.isEmpty()) {
                 throw new IOException(fault);
             }
             InstanceRanges holes = holesIn(directory).intersection(InstanceRanges.of(loaded.first(), loaded.last()));
-            readInstances(table, loaded, holes, engine.files(engineIn(directory), identityIn(directory)), choice);
+            table.requireWhole(holes, choice);
             requireReplayable(loaded, holes, loaded.last());
             return new Held(loaded.logId(), loaded.first(), loaded.last(), holes);
         } catch (IllegalArgumentException | BufferUnderflowException e) {
             throw new IOException("a record cannot be understood: " + e, e);
-        }
-    }
-
-    /** Reads the instances of the chosen files, and those that no file has, so that a gap is always found. */
-    private static void readInstances(LogTable table, LogTable.Loaded loaded, InstanceRanges holes,
-            List<ListedFile> files, Choice choice) throws IOException {
-        long covered = loaded.first() - 1;
-        long read = covered;
-        for (ListedFile file : files) {
-            long last = Math.min(file.last(), loaded.last());
-            readRange(table, holes, covered + 1, Math.min(file.first() - 1, last));
-            covered = Math.max(covered, last);
-            if (choice.includes(file.path())) {
-                readRange(table, holes, Math.max(file.first(), read + 1), last);
-                read = Math.max(read, last);
-            }
-        }
-        readRange(table, holes, covered + 1, loaded.last());
-    }
-
-    private static void readRange(LogTable table, InstanceRanges holes, long first, long last) throws IOException {
-        for (InstanceRanges.Range range : InstanceRanges.of(first, last).minus(holes).ranges()) {
-            table.requireReadable(range.first(), range.last());
         }
     }
 
@@ -110,7 +83,7 @@ public final class CopyCheck {
     }
 
     /** The state after an instance is built from the snapshot before it, and from all instances in between. */
-    private static void requireReplayable(LogTable.Loaded loaded, InstanceRanges holes, long last) throws IOException {
+    private static void requireReplayable(LogReader.Loaded loaded, InstanceRanges holes, long last) throws IOException {
         long base = Objects.requireNonNullElse(loaded.snapshots().floorKey(last), 0L);
         InstanceRanges needed = holes.intersection(InstanceRanges.of(base + 1, last));
         if (!needed.isEmpty()) {
@@ -127,9 +100,9 @@ public final class CopyCheck {
      * @param last an instance that the copy holds, or the instance before its first
      * @throws IOException if something is missing or damaged
      */
-    public static LogState stateAfter(Path directory, long last, LogEngine engine) throws IOException {
-        try (LogTable table = open(directory, engine)) {
-            LogTable.Loaded loaded = table.load();
+    public static LogState stateAfter(Path directory, long last) throws IOException {
+        try (LogCopy table = open(directory)) {
+            LogReader.Loaded loaded = table.load();
             requireReplayable(loaded, holesIn(directory), last);
             Long base = loaded.snapshots().floorKey(last);
             LogState state =
@@ -151,9 +124,9 @@ public final class CopyCheck {
      * @param directory the copy, on which no learner runs
      * @throws IOException if something is missing or damaged
      */
-    private static boolean hasErasures(Path directory, Continuation next, LogEngine engine) throws IOException {
-        try (LogTable table = open(directory, engine)) {
-            LogTable.Loaded loaded = table.load();
+    private static boolean hasErasures(Path directory, Continuation next) throws IOException {
+        try (LogCopy table = open(directory)) {
+            LogReader.Loaded loaded = table.load();
             if (ErasureFile.continued(directory, table, loaded, next).inheritedCount() > 0) {
                 return true;
             }
@@ -176,22 +149,27 @@ public final class CopyCheck {
      *
      * @param reached the level of the {@linkplain #stateAfter state} that the log takes over
      */
-    public static StagedLevel levelToBegin(Path directory, Continuation next, int reached, LogEngine engine)
+    public static StagedLevel levelToBegin(Path directory, Continuation next, int reached)
             throws IOException {
-        boolean isRaised = reached < Levels.BOUND && hasErasures(directory, next, engine);
+        boolean isRaised = reached < Levels.BOUND && hasErasures(directory, next);
         return new StagedLevel(isRaised ? Levels.BOUND : reached, isRaised);
     }
 
-    private static LogTable open(Path directory, LogEngine engine) throws IOException {
-        return engine.openToRead(engineIn(directory), identityIn(directory));
+    private static LogCopy open(Path directory) throws IOException {
+        return LogCopies.open(directory.resolve(BackupLayout.STORE));
     }
 
-    private static Path engineIn(Path directory) {
-        return directory.resolve(BackupLayout.STORE).resolve("engine");
-    }
-
-    private static StoreIdentity identityIn(Path directory) throws IOException {
-        return StoreIdentity.read(directory.resolve(BackupLayout.IDENTITY));
+    /**
+     * Gives a copy to another learner. A failure may leave the copy unusable, so nobody may rely on it yet.
+     *
+     * @param storageId names the learner's new store
+     */
+    public static void handOver(Path directory, int id, StorageId storageId) throws IOException {
+        Path file = directory.resolve(BackupLayout.IDENTITY);
+        StoreIdentity former = StoreIdentity.read(file);
+        StoreIdentity identity = new StoreIdentity(former.cluster(), former.role(), id, storageId, former.tag());
+        SegmentedLog.handOver(file.resolveSibling(StoreDirectory.LOG), identity);
+        StoreFiles.write(file, identity.toLines());
     }
 
     /**
@@ -206,12 +184,11 @@ public final class CopyCheck {
                 Path copy = Path.of(args[0]);
                 Continuation next = Continuation.parse(args[1]);
                 StagedLevel level =
-                        levelToBegin(copy, next, stateAfter(copy, next.instance(), LogEngine.ROCKS).nextLevel(),
-                                LogEngine.ROCKS);
+                        levelToBegin(copy, next, stateAfter(copy, next.instance()).nextLevel());
                 System.out.println("level " + level.level() + " " + level.raised());
                 return;
             }
-            Held held = read(Path.of(args[0]), LogEngine.ROCKS);
+            Held held = read(Path.of(args[0]));
             System.out.println(held.log() + " " + held.first() + " " + held.last()
                     + (held.holes().isEmpty() ? "" : " " + held.holes()));
         } catch (IOException e) {

@@ -2,12 +2,11 @@ package io.synod.node.learner.storage;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.backup.BackupLayout;
-import io.synod.file.StoreFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
-import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.LogRecords;
+import io.synod.node.learner.segment.LogReader;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
 import io.synod.protocol.LogId;
@@ -16,12 +15,15 @@ import io.synod.protocol.membership.Continuation;
 import io.synod.retention.Holding;
 import io.synod.retention.Retention;
 import io.synod.storage.ReadFailures;
+import io.synod.storage.ResourceExhaustedException;
+import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.BufferUnderflowException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,20 +39,16 @@ public final class CopyReader implements AutoCloseable {
         CopyReader open(Path directory) throws IOException;
     }
 
-    /** A store that has this file is read file by file, even if RocksDB would open it. */
-    static final String DAMAGED = "damaged";
-    private static final Logger logger = Logger.of(CopyReader.class);
-
     private final Path directory;
     private final LogReader table;
-    private final LogTable.Loaded loaded;
+    private final LogReader.Loaded loaded;
     /** The last instance that the copy has in common with the learner's log. */
     private final long last;
     private volatile InstanceRanges holes = InstanceRanges.NONE;
     @GuardedBy("this")
     private boolean isClosed;
 
-    private CopyReader(Path directory, LogReader table, LogTable.Loaded loaded, long last) {
+    private CopyReader(Path directory, LogReader table, LogReader.Loaded loaded, long last) {
         this.directory = directory;
         this.table = table;
         this.loaded = loaded;
@@ -65,19 +63,18 @@ public final class CopyReader implements AutoCloseable {
      * @param former what that log takes over from former logs; null for nothing
      * @throws IOException if there is no such store, or its instances may differ from those of the log
      */
-    public static CopyReader open(Path directory, LogEngine engine, LogId log, @Nullable Continuation former)
+    public static CopyReader open(Path directory, LogId log, @Nullable Continuation former)
             throws IOException {
         Path store = Stream.of(directory.resolve(BackupLayout.LEARNER).resolve(BackupLayout.STORE),
                 directory.resolve(BackupLayout.STORE), directory)
                 .filter(one -> Files.exists(one.resolve(BackupLayout.IDENTITY_FILE))
-                        || Files.isRegularFile(one.resolve(DAMAGED)))
+                        || Files.isDirectory(one.resolve(StoreDirectory.LOG)))
                 .findFirst()
                 .orElseThrow(() -> new IOException(directory + " is neither a backup nor a learner's data directory"));
         if (!Files.notExists(store.resolve("doubted"))) {
             throw new IOException("the learner of " + directory + " has stopped because its log may be wrong");
         }
-        CopyReader whole = Files.exists(store.resolve(DAMAGED)) ? null : byEngine(directory, store, engine);
-        CopyReader copy = whole != null ? whole : fileByFile(directory, store, former);
+        CopyReader copy = open(directory, store);
         LogId named = copy.loaded.logId();
         if (former != null && former.ends(named)) {
             return new CopyReader(directory, copy.table, copy.loaded, Math.min(copy.last, former.lastOf(named)));
@@ -90,43 +87,19 @@ public final class CopyReader implements AutoCloseable {
         return copy;
     }
 
-    /** Returns null if the engine cannot open the store. */
-    private static @Nullable CopyReader byEngine(Path directory, Path store, LogEngine engine) throws IOException {
-        StoreIdentity identity = StoreIdentity.read(store.resolve(BackupLayout.IDENTITY_FILE));
-        if (identity.role() != RoleType.LEARNER) {
+    private static CopyReader open(Path directory, Path store) throws IOException {
+        if (!Files.exists(store.resolve(StoreDirectory.LOG))
+                && StoreIdentity.read(store.resolve(StoreDirectory.IDENTITY)).role() != RoleType.LEARNER) {
             throw new IOException(directory + " has an acceptor's store, and only a learner's has the history");
         }
-        LogTable table = null;
+        LogReader table = LogCopies.open(store);
         try {
-            table = engine.openToRead(store.resolve("engine"), identity);
-            LogTable.Loaded loaded = table.load();
+            LogReader.Loaded loaded = table.load();
             return new CopyReader(directory, table, loaded, loaded.last());
-        } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {
-            if (table != null) {
-                table.close();
-            }
-            if (!StoreFiles.isOfTheSystem(store)) {
-                throw new IOException(directory + " cannot be used: " + e.getMessage(), e);
-            }
-            logger.warn("{} is read file by file, since it cannot be opened: {}", store, e.getMessage());
-            return null;
-        }
-    }
-
-    private static CopyReader fileByFile(Path directory, Path store, @Nullable Continuation former) throws IOException {
-        SalvagedLog files = new SalvagedLog(store, former);
-        try {
-            LogTable.Loaded loaded = files.load();
-            return new CopyReader(directory, files, loaded, Math.min(loaded.last(), files.unambiguousThrough()));
         } catch (IOException | RuntimeException e) {
-            files.close();
+            table.close();
             throw e;
         }
-    }
-
-    /** Returns whether the copy is read file by file, so that it may have lost more than it knows of. */
-    public boolean isSalvaged() {
-        return table instanceof SalvagedLog;
     }
 
     public Path directory() {
@@ -145,9 +118,6 @@ public final class CopyReader implements AutoCloseable {
 
     /** Returns the instance up to which all erasures are carried out in the copy. */
     public long erasedThrough() {
-        if (isSalvaged()) {
-            return loaded.first() - 1;
-        }
         return loaded.erasures().isEmpty() ? last : Math.min(last, loaded.erasures().firstKey() - 1);
     }
 
@@ -182,10 +152,25 @@ public final class CopyReader implements AutoCloseable {
         }
     }
 
-    /** Returns the newest snapshot of the learner's log that no erasure has yet to reach; null for none. */
-    public synchronized @Nullable LearnerSnapshot newestSnapshot() throws IOException {
-        Long instance = isClosed ? null : loaded.snapshots().floorKey(erasedThrough());
-        return instance == null ? null : LogRecords.snapshot(instance, table.readSnapshot(instance));
+    /**
+     * Returns a readable snapshot of the learner's log; null for none. It is the newest that no erasure has yet to reach,
+     * or else the oldest, so that the learner meets the erasures after it again.
+     */
+    public synchronized @Nullable LearnerSnapshot snapshotToBeginAt() throws IOException {
+        NavigableSet<Long> shared = loaded.snapshots().headMap(last, true).navigableKeySet();
+        long erased = erasedThrough();
+        for (long instance : isClosed ? List.<Long>of() : Stream
+                .concat(shared.headSet(erased, true).reversed().stream(), shared.tailSet(erased, false).stream())
+                .toList()) {
+            try {
+                return LogRecords.snapshot(instance, table.readSnapshot(instance));
+            } catch (ResourceExhaustedException e) {
+                throw e;
+            } catch (IOException | IllegalArgumentException damaged) {
+                // Another snapshot does as well.
+            }
+        }
+        return null;
     }
 
     @Override

@@ -10,6 +10,8 @@ import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.record.Timestamps;
+import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.node.part.ClusterClock;
 import io.synod.node.policy.retention.LogExtent;
 import io.synod.node.policy.retention.RetainedLog;
@@ -24,8 +26,6 @@ import io.synod.retention.Retention.Mark;
 import io.synod.runtime.storage.StorageState;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
-import io.synod.storage.CommitMarks;
-import io.synod.storage.ResourceExhaustedException;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreOpening;
@@ -53,9 +53,8 @@ import org.jspecify.annotations.Nullable;
  * at a time with one sync. Only a backup waits for these commits, so the thread leaves the disk to the acceptors for a
  * while after each commit. The instances that are delivered meanwhile form the next group.
  *
- * <p>After a failed commit the store commits nothing more, and no later process opens it, because the file contents
- * that the system shows may not be on the disk. A store that failed on a full disk or on too many open files may be
- * opened again, since both are found before anything is synced.
+ * <p>After a failed commit the store commits nothing more, because the file contents that the system shows may not be on
+ * the disk (rule S2). The next start writes those contents anew.
  */
 public final class DurableLearnerStore implements LearnerStore {
 
@@ -70,7 +69,7 @@ public final class DurableLearnerStore implements LearnerStore {
 
     private final Path path;
     private final StoreIdentity fresh;
-    private final LogEngine logEngine;
+    private final LogTable.Opener opener;
     private final Scheduler scheduler;
     private final ClusterClock clock;
     private final CommitPacing pacing;
@@ -107,7 +106,6 @@ public final class DurableLearnerStore implements LearnerStore {
 
     // Only the store's thread uses these fields once it runs.
     private @Nullable RetainedLog kept;
-    private long lastCommit;
     private long reviewedNanos;
     private long told;
     private boolean failureTold;
@@ -123,18 +121,18 @@ public final class DurableLearnerStore implements LearnerStore {
      * @param scheduler has the store's thread and its clocks
      */
     public DurableLearnerStore(Path path, StoreIdentity fresh, Supplier<Retention> retention, LongConsumer commitNanos,
-            @Nullable Continuation continuation, LogEngine logEngine, Scheduler scheduler) {
-        this(path, fresh, retention, commitNanos, continuation, logEngine, scheduler, CommitPacing.USUAL);
+            @Nullable Continuation continuation, LogTable.Opener opener, Scheduler scheduler) {
+        this(path, fresh, retention, commitNanos, continuation, opener, scheduler, CommitPacing.USUAL);
     }
 
     DurableLearnerStore(Path path, StoreIdentity fresh, Supplier<Retention> retention, LongConsumer commitNanos,
-            @Nullable Continuation continuation, LogEngine logEngine, Scheduler scheduler, CommitPacing pacing) {
+            @Nullable Continuation continuation, LogTable.Opener opener, Scheduler scheduler, CommitPacing pacing) {
         this.path = path;
         this.fresh = fresh;
         this.retention = retention;
         this.commitNanos = commitNanos;
         this.continuation = continuation;
-        this.logEngine = logEngine;
+        this.opener = opener;
         this.scheduler = scheduler;
         this.clock = new ClusterClock(scheduler);
         this.pacing = pacing;
@@ -149,39 +147,29 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     private LearnerRecovery open() {
-        StoreDirectory opened = StoreDirectory.open(path, fresh, logEngine::make, () -> StoreRebuild.resume(path));
+        StoreDirectory opened = LearnerStart.open(path, fresh);
         directory = opened;
         try {
             return recover(opened, load(opened));
-        } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {
-            release(false);
+        } catch (IOException e) {
+            release();
+            throw opened.unusable(e);
+        } catch (IllegalArgumentException | BufferUnderflowException e) {
+            release();
             throw opened.damaged(String.valueOf(e.getMessage()), e);
         } catch (StoreUnusableException e) {
-            release(false);
+            release();
             throw e;
         }
     }
 
     private LogTable.Loaded load(StoreDirectory opened) throws IOException {
-        CommitMarks marks = CommitMarks.below(opened.engine(), opened.identity().tag());
-        long reached = opened.reached(marks);
-        try (LogTable unchanged = logEngine.openToRead(opened.engine(), opened.identity())) {
-            long recovered = unchanged.load().commit();
-            opened.requireAllRecovered(recovered, reached, marks);
-            opened.requireNoGap(recovered, marks);
-        }
         notes = new StoreNotes(path, opened);
-        opened.useFormat();
-        LogTable engine = logEngine.open(opened.engine(), opened.identity());
-        table = engine;
-        records.open(engine);
-        engine.upkeep().whenUnreadable(damage::found);
-        LogTable.Loaded loaded = engine.load();
-        opened.requireAllRecovered(loaded.commit(), reached, marks);
-        if (isContinued(loaded)) {
-            loaded = LogLoading.truncated(path, opened, engine, loaded, Objects.requireNonNull(continuation));
-        }
-        return LogLoading.withoutEarlyNotes(engine, LogLoading.rewound(path, opened, engine, loaded));
+        Remnants remnants = new Remnants(path, opened.identity(), damage, healing::onRemnant);
+        LogTable segments = opener.open(opened.log(), opened.identity(), remnants);
+        table = segments;
+        records.open(segments);
+        return new LogLoading(path, opened, segments, remnants).load(continuation);
     }
 
     private boolean isContinued(LogTable.Loaded loaded) {
@@ -197,7 +185,6 @@ public final class DurableLearnerStore implements LearnerStore {
                 loaded.snapshots());
         kept = range;
         extent = range.extent();
-        lastCommit = loaded.commit();
         unfinished = Collections.unmodifiableNavigableMap(loaded.erasures());
         told = range.last();
         StoreNotes remembered = Objects.requireNonNull(notes);
@@ -306,7 +293,7 @@ public final class DurableLearnerStore implements LearnerStore {
         if (instances.getFirst().instance() > records.stored()) {
             work.awaitCommits();
         }
-        work.change(engine -> engine.upkeep().rewrite(instances));
+        work.change(open -> open.rewrite(instances));
     }
 
     @Override
@@ -314,7 +301,7 @@ public final class DurableLearnerStore implements LearnerStore {
         if (!records.snapshots().contains(snapshot.instance())) {
             work.awaitCommits();
         }
-        work.change(engine -> engine.upkeep().rewrite(snapshot));
+        work.change(open -> open.rewrite(snapshot));
     }
 
     /** Does nothing, because retention keeps the log after each snapshot. */
@@ -325,11 +312,8 @@ public final class DurableLearnerStore implements LearnerStore {
     public void purge(long through) throws IOException, InterruptedException {
         // A peer's snapshot that replaces the log may still wait for its commit.
         work.awaitCommits();
-        work.change(engine -> {
-            long bytes = engine.upkeep().purge();
-            log.info("The store in {} is purged for the erasures up to instance {}; {} bytes of its files were"
-                    + " rewritten", path, through, bytes);
-        });
+        work.change(LogTable::purge);
+        log.info("The store in {} is purged for the erasures up to instance {}", path, through);
         work.commit(new LogChange.ErasuresDropped(0, through + 1));
     }
 
@@ -413,7 +397,6 @@ public final class DurableLearnerStore implements LearnerStore {
 
     private void commit() {
         RetainedLog range = Objects.requireNonNull(kept);
-        LogTable engine = Objects.requireNonNull(table);
         try {
             int reviews = isReviewDue() ? reviewsLeft.getAndSet(0) : 0;
             CommitGroup group = CommitGroup.form(handed, GROUP_BYTES_MAX, range, retention, reviews > 0,
@@ -427,19 +410,14 @@ public final class DurableLearnerStore implements LearnerStore {
                 return;
             }
             handedBytes.addAndGet(-group.handedBytes());
-            boolean reclaims = range.first() > records.first();
             // Readers learn the new first instance before the commit drops the older instances.
             records.first(range.first());
-            engine.commit(lastCommit + 1, group.changes());
-            lastCommit++;
+            Objects.requireNonNull(table).commit(group.changes());
             records.committed(group.changes(), range.last());
             CompletableFuture<Boolean> made = nextCommit;
             nextCommit = new CompletableFuture<>();
             made.complete(true);
             tell();
-            if (reclaims) {
-                engine.upkeep().reclaim(range.first());
-            }
             // Only a cut by retention is reported, not a log that a peer's snapshot replaced.
             if (group.changes().stream().anyMatch(LogChange.Cut.class::isInstance)) {
                 Objects.requireNonNull(reports).cut(range.first());
@@ -475,9 +453,6 @@ public final class DurableLearnerStore implements LearnerStore {
         failure = cause.toString();
         ended.complete(true);
         log.error("The store in {} failed, and the learner stops: {}", path, cause.toString());
-        if (!(cause instanceof ResourceExhaustedException)) {
-            Objects.requireNonNull(directory).markFailed(cause);
-        }
         tell();
     }
 
@@ -502,10 +477,10 @@ public final class DurableLearnerStore implements LearnerStore {
      */
     public void copyTo(Path target) throws IOException {
         StoreDirectory opened = Objects.requireNonNull(directory);
-        StoreFiles.createUnsyncedDirectories(target);
+        Path segments = StoreFiles.createUnsyncedDirectories(target.resolve(StoreDirectory.LOG));
         // The store's own note may lag, or may already lack a hole that is filled during the copy.
         StoreDamage before = damage.get();
-        records.use(engine -> engine.copyTo(target.resolve(opened.engine().getFileName())));
+        records.use(open -> open.copyTo(segments, 1));
         opened.copyNotesTo(target);
         StoreDamage after = damage.get();
         StoreNotes.note(target, before == null ? after : before.with(StoreDamage.holesOf(after)));
@@ -516,9 +491,10 @@ public final class DurableLearnerStore implements LearnerStore {
         return healing;
     }
 
-    /** Returns the engine that opens this store and its copies. */
-    public LogEngine engine() {
-        return logEngine;
+    /** Writes the file of the store's identity anew if it is damaged. */
+    public void repairIdentity() throws IOException {
+        StoreDirectory opened = Objects.requireNonNull(directory);
+        opened.identity().repair(opened.file(StoreDirectory.IDENTITY));
     }
 
     @Override
@@ -553,13 +529,13 @@ public final class DurableLearnerStore implements LearnerStore {
 
     @Override
     public StorageState state() {
-        return new StorageState("rocksdb", path, StoreFiles.bytesBelow(path), freeBytes());
+        return new StorageState("segments", path, StoreFiles.bytesBelow(path), freeBytes());
     }
 
     @Override
     public long freeBytes() {
         try {
-            return logEngine.freeBytes(path);
+            return StoreDirectory.freeBytes(path);
         } catch (IOException e) {
             // Nothing can be written to a disk whose free space cannot be read.
             return 0;
@@ -575,18 +551,17 @@ public final class DurableLearnerStore implements LearnerStore {
     public void close() {
         ending = true;
         ended.complete(true);
-        // The last commit may have to wait for a merge of the purge.
-        records.stopErasing();
+        records.stopUpkeep();
         thread.unpark();
         if (!thread.join(CLOSE_MAX)) {
-            // The disk does not answer, so the process ends without closing the engine.
+            // The disk does not answer, so the process ends without closing the files.
             return;
         }
-        release(failure == null);
+        release();
     }
 
-    private void release(boolean settles) {
-        records.close(settles);
+    private void release() {
+        records.close();
         if (directory != null) {
             directory.close();
         }

@@ -5,6 +5,7 @@ import io.synod.file.StoreFiles;
 import io.synod.learner.state.LogState;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
+import io.synod.node.learner.segment.LogReader;
 import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.node.policy.erasure.ErasureSpan;
 import io.synod.protocol.Bytes;
@@ -181,7 +182,7 @@ public record ErasureFile(Path path, LogId log, long shared) {
      * Returns a store's record as it applies to a new log, which inherits the erasures in the instances that it does
      * not take over. The file may lack those erasures, so they are read from the store's log.
      */
-    static ErasureRecord continued(Path directory, LogTable table, LogTable.Loaded loaded, Continuation next)
+    static ErasureRecord continued(Path directory, LogReader table, LogReader.Loaded loaded, Continuation next)
             throws IOException {
         long last = next.lastOf(loaded.logId());
         ErasureRecord record = new ErasureRecord();
@@ -194,7 +195,7 @@ public record ErasureFile(Path path, LogId log, long shared) {
         return record;
     }
 
-    private static long lastErasure(LogTable table, long snapshot) {
+    private static long lastErasure(LogReader table, long snapshot) {
         try {
             return LogState.of(LogRecords.snapshot(snapshot, table.readSnapshot(snapshot))).lastErasure();
         } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {
@@ -203,7 +204,7 @@ public record ErasureFile(Path path, LogId log, long shared) {
     }
 
     /** Damage in the part that is left out must not stop a restore, since it may be the reason for leaving it out. */
-    private static Bytes batch(LogTable table, long instance) {
+    private static Bytes batch(LogReader table, long instance) {
         try {
             return LogRecords.read(instance, table.read(instance)).batch();
         } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {

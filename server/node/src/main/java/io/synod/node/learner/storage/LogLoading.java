@@ -6,93 +6,93 @@ import io.synod.checkpoint.CheckpointFiles;
 import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
+import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.node.policy.erasure.ErasureRecord;
-import io.synod.protocol.InstanceRanges.Range;
 import io.synod.protocol.membership.Continuation;
 import io.synod.retention.Retention.Mark;
 import io.synod.storage.ResourceExhaustedException;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** Drops what a store that is being opened must not keep. Each method returns the contents that are left. */
-final class LogLoading {
+/**
+ * Drops what a store that is being opened must not keep.
+ *
+ * @param path the learner's data directory
+ */
+record LogLoading(Path path, StoreDirectory opened, LogTable table, Remnants remnants) {
 
     private static final Logger log = Logger.of(DurableLearnerStore.class);
 
-    private LogLoading() {}
-
     /**
-     * Cuts the store back to the part that the new log takes over, since the new log has other instances after it.
+     * Returns the contents that are left.
      *
-     * @param path the learner's data directory
+     * @param former what the cluster's log takes over from former logs; null for nothing
      */
-    static LogTable.Loaded truncated(Path path, StoreDirectory opened, LogTable engine, LogTable.Loaded loaded,
-            Continuation former) throws IOException {
-        long last = former.lastOf(loaded.logId());
-        for (DroppedFiles.Folder folder : engine.droppedFiles()) {
-            // The new log's instances of the same numbers are no copies of those in the folder.
-            if (!folder.instances().above(last).isEmpty()) {
-                StoreCopies.setAside(path, folder.path(), "the new log does not take all its instances over");
-                engine.reviewDroppedFiles(List.of(folder));
-            }
+    LogTable.Loaded load(@Nullable Continuation former) throws IOException {
+        LogTable.Loaded loaded = table.load();
+        if (former != null && former.ends(loaded.logId())) {
+            loaded = truncated(loaded, former);
         }
+        return withoutEarlyNotes(rewound(loaded));
+    }
+
+    private LogTable.Loaded after(LogChange... changes) throws IOException {
+        table.commit(List.of(changes));
+        return table.load();
+    }
+
+    /** Cuts the store back to the part that the new log takes over, since the new log has other instances after it. */
+    private LogTable.Loaded truncated(LogTable.Loaded loaded, Continuation former) throws IOException {
+        long last = former.lastOf(loaded.logId());
         if (loaded.last() <= last) {
             return loaded;
         }
-        if (loaded.first() > 1 && loaded.snapshots().floorKey(last) == null) {
+        if (loaded.first() > 1 && !loaded.snapshots().isEmpty() && loaded.snapshots().floorKey(last) == null) {
             throw new StoreUnusableException("the store in " + path + " goes back to instance "
                     + loaded.snapshots().firstKey() + " at the earliest, and paxos.cluster.continues names instance "
                     + last);
         }
-        Path aside = keepAsBackup(path, opened, engine, loaded, former);
+        Path aside = keepAsBackup(loaded, former);
         log.warn("paxos.cluster.continues takes log {} over up to instance {}, and this learner holds it up to {}: all"
                 + " that it held is set aside as a backup in {}, which synod restore takes. Delete it when nobody"
                 + " needs it", loaded.logId(), last, loaded.last(), aside);
-        ErasureRecord erasures = ErasureFile.continued(path, engine, loaded, former);
+        ErasureRecord erasures = ErasureFile.continued(path, table, loaded, former);
         if (erasures.inheritedCount() > 0) {
             ErasureFile.of(path, former.log(), former).rewrite(former.log(), erasures.inherited(), List.of());
         }
-        engine.commit(loaded.commit() + 1, List.of(new LogChange.Truncated(last)));
-        try {
-            engine.mergeTruncation();
-        } catch (IOException e) {
-            log.warn("The instances that were cut off stay in the store's files for now: {}", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        return new LogTable.Loaded(loaded.commit() + 1, loaded.logId(), loaded.first(), last,
-                new TreeMap<>(loaded.marks().headMap(last, true)),
-                new TreeMap<>(loaded.snapshots().headMap(last, true)), loaded.erasures());
+        return last < loaded.first() - 1 ? emptied(loaded) : after(new LogChange.Truncated(last));
+    }
+
+    private LogTable.Loaded emptied(LogTable.Loaded loaded) throws IOException {
+        Mark start = loaded.marks().isEmpty() ? new Mark(Mark.UNDATED, 0) : loaded.marks().firstEntry().getValue();
+        return after(new LogChange.Prepended(1, loaded.first(), start), new LogChange.Truncated(0));
     }
 
     /** Drops the notes of erasures whose instances were not stored. Another log may have other entries there. */
-    static LogTable.Loaded withoutEarlyNotes(LogTable engine, LogTable.Loaded loaded) throws IOException {
-        if (loaded.erasures().higherKey(loaded.last()) == null) {
-            return loaded;
-        }
-        engine.commit(loaded.commit() + 1, List.of(new LogChange.ErasuresDropped(loaded.last() + 1, Long.MAX_VALUE)));
-        return new LogTable.Loaded(loaded.commit() + 1, loaded.logId(), loaded.first(), loaded.last(), loaded.marks(),
-                loaded.snapshots(), new TreeMap<>(loaded.erasures().headMap(loaded.last(), true)));
+    private LogTable.Loaded withoutEarlyNotes(LogTable.Loaded loaded) throws IOException {
+        return loaded.erasures().higherKey(loaded.last()) == null ? loaded
+                : after(new LogChange.ErasuresDropped(loaded.last() + 1, Long.MAX_VALUE));
     }
 
     /**
      * Copies the whole store before the end of its log is cut off, since that end may be the only copy of acknowledged
      * values. The copy has the layout of a backup, so that {@code synod restore} takes it.
      */
-    private static Path keepAsBackup(Path path, StoreDirectory opened, LogTable engine, LogTable.Loaded loaded,
-            Continuation former) {
+    private Path keepAsBackup(LogTable.Loaded loaded, Continuation former) {
         Path aside = StoreFiles.unused(StoreCopy.Kind.SET_ASIDE.in(path, loaded.logId() + "-" + loaded.last()));
         try {
             return StoreCopies.make(aside, copy -> {
                 Path learner = copy.resolve(BackupLayout.LEARNER);
-                link(opened, engine, learner);
+                Path store = learner.resolve(BackupLayout.STORE);
+                table.copyTo(StoreFiles.createUnsyncedDirectories(store.resolve(StoreDirectory.LOG)), 1);
+                opened.copyNotesTo(store);
                 // The learner deletes the checkpoints of a former log first.
                 Path checkpoints = StoreFiles.createUnsyncedDirectory(learner.resolve(BackupLayout.CHECKPOINTS));
                 for (Path file : CheckpointFiles.in(path.resolve(BackupLayout.CHECKPOINTS))) {
@@ -118,43 +118,33 @@ final class LogLoading {
 
     /**
      * Goes back to the last instance that can be replayed, if one after the newest readable snapshot is damaged. The
-     * later instances may be the last sound copies, so the whole store first becomes a remnant, from which the learner
-     * takes them again (rule K11).
-     *
-     * @param path the learner's data directory
+     * later instances may be the last sound copies, so their files first become a remnant, from which the learner takes
+     * them again (rule K11).
      */
-    static LogTable.Loaded rewound(Path path, StoreDirectory opened, LogTable engine, LogTable.Loaded loaded)
-            throws IOException {
+    private LogTable.Loaded rewound(LogTable.Loaded loaded) throws IOException {
         long base = loaded.snapshots().isEmpty() ? 0 : loaded.snapshots().lastKey();
         boolean hasBase = base >= loaded.first() - 1;
-        long last = hasBase ? lastReadable(engine, base, loaded.last()) : 0;
+        long last = hasBase ? lastReadable(base, loaded.last()) : 0;
         if (last >= loaded.last()) {
             return loaded;
         }
-        Path remnant = keepRemnant(path, opened, engine, loaded, last);
+        Path remnant = remnants.make(directory -> {
+            table.copyTo(directory, last + 1);
+            opened.copyNotesTo(StoreFiles.parentOf(directory));
+        });
         log.error(
                 "The store in {} is damaged: {}. The learner goes back from instance {} to {}, and takes the rest from"
                         + " the other members and from {}, which it deletes afterwards",
                 path,
                 hasBase ? "instance " + (last + 1) + " cannot be read" : "no snapshot can be read", loaded.last(), last,
                 remnant);
-        LogChange truncated = new LogChange.Truncated(last);
-        TreeMap<Long, Mark> marks = new TreeMap<>(loaded.marks().headMap(last, true));
-        if (hasBase) {
-            engine.commit(loaded.commit() + 1, List.of(truncated));
-        } else {
-            Mark start = loaded.marks().firstEntry().getValue();
-            engine.commit(loaded.commit() + 1, List.of(new LogChange.Prepended(1, loaded.first(), start), truncated));
-            marks.put(0L, start);
-        }
-        return new LogTable.Loaded(loaded.commit() + 1, loaded.logId(), hasBase ? loaded.first() : 1, last, marks,
-                new TreeMap<>(loaded.snapshots().headMap(last, true)), loaded.erasures());
+        return hasBase ? after(new LogChange.Truncated(last)) : emptied(loaded);
     }
 
-    private static long lastReadable(LogTable engine, long base, long last) throws ResourceExhaustedException {
+    private long lastReadable(long base, long last) throws ResourceExhaustedException {
         for (long instance = base + 1; instance <= last; instance++) {
             try {
-                var unused = LogRecords.read(instance, engine.read(instance));
+                var unused = LogRecords.read(instance, table.read(instance));
             } catch (ResourceExhaustedException e) {
                 throw e;
             } catch (IOException | IllegalArgumentException e) {
@@ -163,24 +153,5 @@ final class LogLoading {
             }
         }
         return last;
-    }
-
-    private static Path keepRemnant(Path path, StoreDirectory opened, LogTable engine, LogTable.Loaded loaded,
-            long last) throws IOException {
-        try {
-            var unused = engine.upkeep().mendOtherFiles();
-            engine.upkeep().mend(new Range(last + 1, loaded.last()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the start was interrupted");
-        }
-        return StoreCopies.make(StoreFiles.unused(StoreCopy.Kind.REMNANT.in(path, String.valueOf(loaded.commit()))),
-                copy -> link(opened, engine, copy));
-    }
-
-    private static void link(StoreDirectory opened, LogTable engine, Path copy) throws IOException {
-        Path store = StoreFiles.createUnsyncedDirectories(copy.resolve(BackupLayout.STORE));
-        engine.copyTo(store.resolve(opened.engine().getFileName()));
-        opened.copyNotesTo(store);
     }
 }

@@ -7,7 +7,6 @@ import io.synod.node.learner.storage.StoreCopy.Kind;
 import io.synod.protocol.InstanceRanges;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
-import io.synod.storage.EngineFiles;
 import io.synod.storage.ReadFailures;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +35,8 @@ public final class StoreCopies implements AutoCloseable {
 
     static final int BACKUPS_MAX = 16;
     private static final Logger logger = Logger.of(DurableLearnerStore.class);
-    /** A copy has this name while it is made or deleted, so that it exists whole or not at all. */
+    /** A copy has these names while it is made and while it is deleted, so that it exists whole or not at all. */
+    private static final String FORMING = "remnant.forming";
     private static final String PARTIAL = "remnant.partial";
     private static final Duration CLOSE_MAX = Duration.ofSeconds(1);
 
@@ -71,7 +71,7 @@ public final class StoreCopies implements AutoCloseable {
     /** Deletes the copies of an earlier process's commands. Only a learner that has locked the directory calls it. */
     public synchronized void open() throws IOException {
         Path backups = data.resolve("backup");
-        for (Path left : Files.isDirectory(backups) ? EngineFiles.files(backups, "") : List.of(backups)) {
+        for (Path left : Files.isDirectory(backups) ? StoreFiles.list(backups) : List.of(backups)) {
             StoreFiles.deleteTree(left);
         }
         StoreFiles.deleteTree(Kind.OFFERED.in(data, ""));
@@ -81,13 +81,14 @@ public final class StoreCopies implements AutoCloseable {
 
     /** Deletes the copy that an earlier process, of this release or an earlier one, has not finished. */
     static void deletePartial(Path data) throws IOException {
-        StoreFiles.deleteTree(data.resolve(PARTIAL));
-        StoreFiles.deleteTree(data.resolve("set-aside.forming"));
+        for (String name : List.of(FORMING, PARTIAL, "set-aside.forming")) {
+            StoreFiles.deleteTree(data.resolve(name));
+        }
     }
 
     /** Makes a copy in a data directory, whole or not at all. It is durable on return. */
     static Path make(Path target, Content content) throws IOException {
-        Path partial = target.resolveSibling(PARTIAL);
+        Path partial = target.resolveSibling(FORMING);
         StoreFiles.deleteTree(partial);
         content.writeTo(StoreFiles.createUnsyncedDirectory(partial));
         StoreFiles.syncTree(partial);
@@ -97,7 +98,7 @@ public final class StoreCopies implements AutoCloseable {
 
     /** Lists the remnants in a data directory. */
     public static List<Path> remnantsIn(Path data) throws IOException {
-        return EngineFiles.files(data, "").stream()
+        return StoreFiles.list(data).stream()
                 .filter(entry -> String.valueOf(entry.getFileName()).matches("remnant-\\d+(-\\d+)?")).toList();
     }
 
@@ -131,9 +132,9 @@ public final class StoreCopies implements AutoCloseable {
         return List.copyOf(remnants.values());
     }
 
-    /** Returns the instances in those remnants from which the store is being rebuilt. */
-    public InstanceRanges salvaged() {
-        return remnants.values().stream().filter(CopyReader::isSalvaged).map(remnant -> remnant.holding().sound())
+    /** Returns the instances that the remnants have, as far as they were read. */
+    public InstanceRanges inRemnants() {
+        return remnants.values().stream().map(remnant -> remnant.holding().sound())
                 .reduce(InstanceRanges.NONE, InstanceRanges::union);
     }
 

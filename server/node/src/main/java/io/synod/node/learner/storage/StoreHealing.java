@@ -3,6 +3,8 @@ package io.synod.node.learner.storage;
 import io.synod.learner.output.Delivered;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
+import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.node.policy.retention.LogExtent;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
@@ -29,6 +31,7 @@ public final class StoreHealing {
     private final KnownDamage damage;
     private final Supplier<LogExtent> extent;
     private final AtomicLong droppedSnapshots = new AtomicLong();
+    private final AtomicLong remnantsMade = new AtomicLong();
 
     StoreHealing(StoreWork work, KnownDamage damage, Supplier<LogExtent> extent) {
         this.work = work;
@@ -60,8 +63,8 @@ public final class StoreHealing {
     public LogTable.Checked check(long instance) throws IOException, InterruptedException {
         InstanceRanges stored = InstanceRanges.of(records.first(), records.stored());
         List<LogTable.Checked> outcome = new ArrayList<>();
-        work.change(engine -> {
-            LogTable.Checked checked = engine.upkeep().check(instance);
+        work.change(table -> {
+            LogTable.Checked checked = table.check(instance);
             outcome.add(checked);
             damage.confirmed(checked.unreadable().intersection(stored), checked.what());
             for (Range range : damage.holes().intersection(InstanceRanges.of(checked.covered()))
@@ -97,16 +100,9 @@ public final class StoreHealing {
 
     /** Reads the files without instances, drops the snapshots that are lost, and returns how many bytes it read. */
     public long checkOtherFiles() throws IOException, InterruptedException {
-        AtomicLong bytes = new AtomicLong();
-        List<Long> lost = new ArrayList<>();
-        work.change(engine -> {
-            bytes.set(engine.upkeep().mendOtherFiles());
-            for (long instance : records.snapshots()) {
-                if (engine.readSnapshot(instance).length < Long.BYTES) {
-                    lost.add(instance);
-                }
-            }
-        });
+        List<LogTable.CheckedOthers> outcome = new ArrayList<>();
+        work.change(table -> outcome.add(table.checkOtherFiles()));
+        List<Long> lost = new ArrayList<>(outcome.getFirst().lostSnapshots());
         if (!lost.isEmpty()) {
             // Retention may have dropped them in a commit that is under way.
             work.awaitCommits();
@@ -118,25 +114,29 @@ public final class StoreHealing {
             droppedSnapshots.incrementAndGet();
         }
         damage.doubtSnapshots(false);
-        return bytes.get();
+        return outcome.getFirst().bytes();
     }
 
     /** Replaces the files that have confirmed holes by sound ones, which can be copied. Returns all holes. */
     public InstanceRanges mendHoles() throws IOException, InterruptedException {
         for (Range hole : damage.holes().minus(damage.unexamined()).ranges()) {
-            work.change(engine -> engine.upkeep().mend(hole));
+            work.change(table -> table.mend(hole));
         }
         return damage.holes();
     }
 
-    /** See {@link LogTable#droppedFiles}. */
-    public List<DroppedFiles.Folder> droppedFiles() {
-        return records.droppedFiles();
+    void onRemnant() {
+        remnantsMade.incrementAndGet();
     }
 
-    /** See {@link LogTable#reviewDroppedFiles}. It may run beside an erasure. */
-    public void reviewDroppedFiles(List<DroppedFiles.Folder> spent) throws IOException {
-        records.use(engine -> engine.reviewDroppedFiles(spent));
+    /** Returns how many remnants the store has made since the start. It does not wait for the disk. */
+    public long remnantsMade() {
+        return remnantsMade.get();
+    }
+
+    /** See {@link LogTable#sortOutStrays}. It may run beside an erasure. */
+    public void sortOutStrays() throws IOException {
+        records.use(LogTable::sortOutStrays);
     }
 
     /** Returns how many damaged snapshots were dropped since the start. */
@@ -147,11 +147,13 @@ public final class StoreHealing {
     /** Returns a damaged instance if it can be read after all; otherwise null, once no file has its bytes. */
     public @Nullable Delivered readOrDrop(long instance) throws IOException, InterruptedException {
         List<@Nullable Delivered> outcome = new ArrayList<>();
-        work.change(engine -> {
+        work.change(table -> {
             try {
                 outcome.add(records.load(instance));
+            } catch (ResourceExhaustedException e) {
+                throw e;
             } catch (IOException e) {
-                engine.upkeep().mend(new Range(instance, instance));
+                table.mend(new Range(instance, instance));
                 outcome.add(records.load(instance));
             }
         });
@@ -169,7 +171,7 @@ public final class StoreHealing {
         if (range.last() + 1 == records.first()) {
             // The commit that has last cut the log may still be deleting the files of these instances.
             work.awaitCommits();
-            work.change(engine -> engine.upkeep().fill(instances));
+            work.change(table -> table.fill(instances));
             long millis = instances.stream().mapToLong(one -> LogEntry.Timestamp.of(one.batch()))
                     .filter(stamp -> stamp != LogEntry.Timestamp.NONE).findFirst().orElse(Long.MAX_VALUE);
             return prepend(range, new Mark(millis, instances.stream().mapToLong(LogRecords::length).sum()));
@@ -177,7 +179,7 @@ public final class StoreHealing {
         if (!InstanceRanges.of(range).minus(damage.holes()).isEmpty()) {
             return false;
         }
-        work.change(engine -> engine.upkeep().fill(instances));
+        work.change(table -> table.fill(instances));
         damage.closed(InstanceRanges.of(range));
         return true;
     }

@@ -1,12 +1,13 @@
 package io.synod.node.learner.storage;
 
+import io.synod.node.learner.segment.LogChange;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Lets a thread that erases or repairs work on a store's engine, in step with the commits of the store's own thread.
+ * Lets a thread that erases or repairs work on a store's table, in step with the commits of the store's own thread.
  * Of an erasure, only its notes go through those commits.
  *
  * @param hand hands a change to the store's thread
@@ -14,7 +15,7 @@ import java.util.function.Consumer;
  */
 record StoreWork(StoredRecords records, Consumer<LogChange> hand, CompletableFuture<?> ended, Scheduler scheduler) {
 
-    void change(StoredRecords.EngineUser<InterruptedException> user) throws IOException, InterruptedException {
+    void change(StoredRecords.TableUser<InterruptedException> user) throws IOException, InterruptedException {
         requireCommitting();
         records.use(user);
     }

@@ -5,6 +5,8 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.node.policy.retention.RetainedLog;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
@@ -20,22 +22,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives readers the records of a durable store: the instances that await their commit, and the durable records that are
- * kept and readable. Any thread may read. The store's thread reports commits, and opens and closes the engine.
+ * kept and readable. Any thread may read. The store's thread reports commits, and opens and closes the table.
  */
 final class StoredRecords {
 
-    /** Works on the engine, which stays open meanwhile. */
+    /** Works on the table, which stays open meanwhile. */
     @FunctionalInterface
-    interface EngineUser<E extends Exception> {
-        void use(LogTable engine) throws IOException, E;
+    interface TableUser<E extends Exception> {
+        void use(LogTable open) throws IOException, E;
     }
 
     private interface RecordReader {
-        byte[] read(LogTable engine, long instance) throws IOException;
+        byte[] read(LogTable open, long instance) throws IOException;
     }
 
-    /** Readers hold the read lock while they use the engine, and the engine is closed under the write lock. */
-    private final ReentrantReadWriteLock engineUse = new ReentrantReadWriteLock();
+    /** Readers hold the read lock while they use the table, and the table is closed under the write lock. */
+    private final ReentrantReadWriteLock tableUse = new ReentrantReadWriteLock();
     private final KnownDamage damage;
 
     private volatile @Nullable LogTable table;
@@ -51,9 +53,9 @@ final class StoredRecords {
         this.damage = damage;
     }
 
-    /** Sets the engine to read from. */
-    void open(LogTable engine) {
-        table = engine;
+    /** Sets the table to read from. */
+    void open(LogTable open) {
+        table = open;
     }
 
     /** Sets the range and the snapshots that were found when the store was loaded. */
@@ -136,7 +138,7 @@ final class StoredRecords {
     }
 
     /**
-     * Reads an instance from the engine; returns null if the engine has no record of it.
+     * Reads an instance from the table; returns null if the table has no record of it.
      *
      * @throws IOException if the record cannot be read or understood
      */
@@ -176,7 +178,7 @@ final class StoredRecords {
     }
 
     /**
-     * Reads the snapshot at an instance from the engine; returns null if the engine has no record of it.
+     * Reads the snapshot at an instance from the table; returns null if the table has no record of it.
      *
      * @throws IOException if the record cannot be read or understood
      */
@@ -185,18 +187,18 @@ final class StoredRecords {
         return decoded(instance, LogTable::readSnapshot, LogRecords::snapshot);
     }
 
-    /** Reads from the engine, unless it is closed. */
+    /** Reads from the table, unless it is closed. */
     private <T> @Nullable T decoded(long instance, RecordReader reader, BiFunction<Long, byte[], T> decoder)
             throws IOException {
-        engineUse.readLock().lock();
+        tableUse.readLock().lock();
         try {
-            LogTable engine = table;
-            byte[] record = engine == null ? new byte[0] : reader.read(engine, instance);
+            LogTable open = table;
+            byte[] record = open == null ? new byte[0] : reader.read(open, instance);
             return record.length == 0 ? null : decoder.apply(instance, record);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         } finally {
-            engineUse.readLock().unlock();
+            tableUse.readLock().unlock();
         }
     }
 
@@ -207,56 +209,44 @@ final class StoredRecords {
         }
     }
 
-    /** Runs a copy, a check, a rewrite or a purge, which {@link #stopErasing} ends. */
-    <E extends Exception> void use(EngineUser<E> user) throws IOException, E {
-        engineUse.readLock().lock();
+    /** Runs a copy, a check, a rewrite or a purge, which {@link #stopUpkeep} ends. */
+    <E extends Exception> void use(TableUser<E> user) throws IOException, E {
+        tableUse.readLock().lock();
         try {
-            LogTable engine = table;
-            if (engine == null) {
+            LogTable open = table;
+            if (open == null) {
                 throw new IOException("the store is closed");
             }
-            user.use(engine);
+            user.use(open);
         } finally {
-            engineUse.readLock().unlock();
+            tableUse.readLock().unlock();
         }
     }
 
     /** Makes a running rewrite or purge fail soon. {@link #close} would otherwise wait for its end. */
-    void stopErasing() {
-        LogTable engine = table;
-        if (engine != null) {
-            engine.stopErasing();
+    void stopUpkeep() {
+        LogTable open = table;
+        if (open != null) {
+            open.stopUpkeep();
         }
     }
 
-    List<DroppedFiles.Folder> droppedFiles() {
-        LogTable engine = table;
-        return engine == null ? List.of() : engine.droppedFiles();
-    }
-
-    /**
-     * Releases the window, and closes the engine once no reader uses it. Later reads find nothing in the engine.
-     *
-     * @param settles whether the engine prepares for the next start
-     */
-    void close(boolean settles) {
+    /** Releases the window, and closes the table once no reader uses it. Later reads find nothing in the table. */
+    void close() {
         RecordWindow window = pending;
         if (window != null) {
             // No commit follows, so the store needs no record any more.
             window.release(window.last());
         }
-        engineUse.writeLock().lock();
+        tableUse.writeLock().lock();
         try {
-            LogTable engine = table;
+            LogTable open = table;
             table = null;
-            if (engine != null) {
-                if (settles) {
-                    engine.settle();
-                }
-                engine.close();
+            if (open != null) {
+                open.close();
             }
         } finally {
-            engineUse.writeLock().unlock();
+            tableUse.writeLock().unlock();
         }
     }
 }

@@ -96,12 +96,10 @@ class RecordWindowTests {
         appendStored(new RecordWindow(1, 1_000, Long.MAX_VALUE, chunks), 500);
 
         assertThatThrownBy(() -> window.length(100)).isInstanceOf(IllegalStateException.class);
-        ByteBuffer spare = ByteBuffer.allocateDirect(4 * CHUNK_BYTES);
         for (long at = 101; at <= 300; at++) {
-            ByteBuffer record = window.record(at, spare);
-            assertThat(record.isDirect()).isTrue();
-            assertThat(LogRecords.read(at, Bytes.read(record, record.remaining()).toByteArray()))
-                    .isEqualTo(instance(at));
+            ByteBuffer record = ByteBuffer.allocate(window.length(at));
+            window.parts(at).forEach(record::put);
+            assertThat(LogRecords.read(at, record.array())).isEqualTo(instance(at));
         }
     }
 

@@ -19,6 +19,7 @@ import io.synod.node.learner.log.Availability;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.repair.StoreInspection;
+import io.synod.node.learner.segment.LogCopy;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.thread.Scheduler;
@@ -99,7 +100,7 @@ class BackupOffersTests {
     @Test
     void aCopyWithHolesGoesOnlyToACallerThatHeedsThem() throws Exception {
         try (var check = mockStatic(CopyCheck.class)) {
-            check.when(() -> CopyCheck.read(any(), any(), any()))
+            check.when(() -> CopyCheck.read(any(), any()))
                     .thenReturn(new CopyCheck.Held(StoreRig.LOG, 1, 6, InstanceRanges.of(2, 2)));
 
             assertThat(backups.take("one", true).holes()).isEqualTo("2");
@@ -128,9 +129,9 @@ class BackupOffersTests {
     private boolean isChosenForTheNextCheck(Path file) throws InterruptedException {
         AtomicBoolean isChosen = new AtomicBoolean();
         try (var check = mockStatic(CopyCheck.class)) {
-            check.when(() -> CopyCheck.read(any(), any(), any())).then(call -> {
+            check.when(() -> CopyCheck.read(any(), any())).then(call -> {
                 Path inCopy = call.<Path>getArgument(0).resolve(copies.directory().relativize(file));
-                isChosen.set(call.<CopyCheck.Choice>getArgument(2).includes(inCopy));
+                isChosen.set(call.<LogCopy.Choice>getArgument(1).includes(inCopy));
                 return new CopyCheck.Held(StoreRig.LOG, 1, 6, InstanceRanges.NONE);
             });
             var _ = backups.take("one", false);
@@ -160,7 +161,7 @@ class BackupOffersTests {
         Path file = backups.file("one", "store/" + StoreDirectory.IDENTITY);
         doAnswer(_ -> assertThat(file).doesNotExist()).when(inspection).checkAll();
         try (var check = mockStatic(CopyCheck.class)) {
-            check.when(() -> CopyCheck.read(any(), any(), any())).thenThrow(new IOException("a bit flipped"));
+            check.when(() -> CopyCheck.read(any(), any())).thenThrow(new IOException("a bit flipped"));
 
             assertThatThrownBy(() -> backups.take("one", false)).hasMessageContaining("a bit flipped");
             assertThat(file).doesNotExist();
@@ -170,7 +171,7 @@ class BackupOffersTests {
     @Test
     void onlyALargeCopyWithoutANameGoesUnchecked() throws Exception {
         try (var check = mockStatic(CopyCheck.class)) {
-            check.when(() -> CopyCheck.read(any(), any(), any())).thenThrow(new IOException("a bit flipped"));
+            check.when(() -> CopyCheck.read(any(), any())).thenThrow(new IOException("a bit flipped"));
             check.when(() -> CopyCheck.holesIn(any())).thenReturn(InstanceRanges.NONE);
             assertThatThrownBy(() -> backups.take("", false)).hasMessageContaining("a bit flipped");
 

@@ -7,6 +7,7 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.LearnerRecovery;
 import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.membership.Continuation;
@@ -40,7 +41,7 @@ class ContinuedStoreTests {
 
     private static DurableLearnerStore continued(Path store, Continuation continuation) {
         return new DurableLearnerStore(store, StoreRig.identity("test", 0), () -> StoreRig.ALL, _ -> {}, continuation,
-                LogEngine.ROCKS, Scheduler.SYSTEM);
+                LogTable.Opener.SEGMENTS, Scheduler.SYSTEM);
     }
 
     @Test

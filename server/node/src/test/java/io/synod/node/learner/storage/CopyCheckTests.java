@@ -43,7 +43,7 @@ class CopyCheckTests {
     @Test
     void aWholeCopySaysWhatItHoldsAndStaysAsItIs() throws IOException {
         List<String> before = listing();
-        assertThat(CopyCheck.read(copy(), LogEngine.ROCKS))
+        assertThat(CopyCheck.read(copy()))
                 .isEqualTo(new CopyCheck.Held(StoreRig.LOG, 1, 100, InstanceRanges.NONE));
         assertThat(listing()).isEqualTo(before);
     }
@@ -52,7 +52,7 @@ class CopyCheckTests {
     void aFlippedBitInTheMiddleOfTheLogIsFound() throws IOException {
         Path file = StoreRig.file(copy(), ".sst");
         StoreRig.flipBit(file, Files.size(file) / 2);
-        assertThatThrownBy(() -> CopyCheck.read(copy(), LogEngine.ROCKS)).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> CopyCheck.read(copy())).isInstanceOf(IOException.class)
                 .hasMessageContaining(file.getFileName().toString());
     }
 
@@ -60,7 +60,7 @@ class CopyCheckTests {
     void aMissingFileIsFound() throws IOException {
         Path file = StoreRig.file(copy(), ".sst");
         Files.delete(file);
-        assertThatThrownBy(() -> CopyCheck.read(copy(), LogEngine.ROCKS)).isInstanceOf(IOException.class)
+        assertThatThrownBy(() -> CopyCheck.read(copy())).isInstanceOf(IOException.class)
                 .hasMessageContaining(file.getFileName().toString());
     }
 
@@ -68,7 +68,7 @@ class CopyCheckTests {
     void aFlippedBitInAnApplicationsCheckpointIsFound() throws IOException {
         Path file = CheckpointFiles.in(copy().resolve(CheckpointStore.DIRECTORY)).getFirst();
         StoreRig.flipBit(file, Files.size(file) - 100);
-        assertThatThrownBy(() -> CopyCheck.read(copy(), LogEngine.ROCKS)).hasMessage(file + " is damaged");
+        assertThatThrownBy(() -> CopyCheck.read(copy())).hasMessage(file + " is damaged");
     }
 
     private List<String> listing() throws IOException {

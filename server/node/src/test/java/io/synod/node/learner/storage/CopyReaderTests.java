@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.LogPart;
+import io.synod.node.learner.segment.LogChange;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
@@ -42,36 +43,36 @@ class CopyReaderTests {
                 rig.commit(new LogChange.SnapshotTaken(TableRig.snapshot(at), TableRig.MARK));
             }
             rig.commit(new LogChange.Cut(2), new LogChange.ErasureBegun(6, Bytes.ofUtf8("erasures")));
-            rig.table.settle();
             written = rig.instances(3, 8);
         }
         Files.write(remnant.resolve("store").resolve(StoreDirectory.IDENTITY), TableRig.IDENTITY.toLines());
     }
 
     private static CopyReader open(Path directory) throws IOException {
-        return CopyReader.open(directory, LogEngine.ROCKS, StoreRig.LOG, null);
+        return CopyReader.open(directory, StoreRig.LOG, null);
     }
 
     @Test
     void anUnfinishedErasureIsCarriedOutNeitherInAPartNorInASnapshot() throws IOException {
         try (CopyReader copy = open(remnant)) {
             assertThat(copy.read(new Range(1, 8), Long.MAX_VALUE)).isEqualTo(new LogPart(written, 5));
-            assertThat(copy.newestSnapshot()).isEqualTo(TableRig.snapshot(5));
+            assertThat(copy.snapshotToBeginAt()).isEqualTo(TableRig.snapshot(5));
         }
     }
 
     @Test
     void aSalvagedRemnantDelaysAllItsErasuresUntilItIsDeleted() throws IOException {
-        Files.createFile(remnant.resolve("store").resolve(CopyReader.DAMAGED));
+        Files.delete(remnant.resolve("store/log/state-a"));
+        Files.delete(remnant.resolve("store/log/state-b"));
         Files.delete(remnant.resolve("store").resolve(StoreDirectory.IDENTITY));
         Files.createDirectories(data.resolve("remnant.partial/left"));
         AtomicInteger changes = new AtomicInteger();
         try (StoreCopies copies = new StoreCopies(data, 0, Scheduler.SYSTEM)) {
             copies.openRemnants(CopyReaderTests::open);
-            assertThat(copies.salvaged()).isEqualTo(InstanceRanges.of(3, 8));
+            assertThat(copies.inRemnants()).isEqualTo(InstanceRanges.of(3, 8));
             assertThat(copies.erasedThrough(6, changes::incrementAndGet)).isEqualTo(2);
             CopyReader copy = copies.remnants().getFirst();
-            assertThat(copy.newestSnapshot()).isEqualTo(TableRig.snapshot(2));
+            assertThat(copy.snapshotToBeginAt()).isEqualTo(TableRig.snapshot(2));
 
             copies.retire(copy);
 
@@ -86,11 +87,11 @@ class CopyReaderTests {
     void instancesThatANewLogDoesNotTakeOverAreNeitherGivenNorDeleted() throws IOException {
         try (StoreCopies copies = new StoreCopies(data, 0, Scheduler.SYSTEM)) {
             Continuation former = new Continuation(StoreRig.LOG, 4);
-            copies.openRemnants(path -> CopyReader.open(path, LogEngine.ROCKS, NEXT_LOG, former));
+            copies.openRemnants(path -> CopyReader.open(path, NEXT_LOG, former));
             CopyReader copy = copies.remnants().getFirst();
             assertThat(copy.read(4)).isEqualTo(written.get(1));
             assertThat(copy.read(5)).isNull();
-            assertThat(copy.newestSnapshot()).isEqualTo(TableRig.snapshot(2));
+            assertThat(copy.snapshotToBeginAt()).isEqualTo(TableRig.snapshot(2));
 
             copies.retire(copy);
         }
@@ -101,7 +102,7 @@ class CopyReaderTests {
 
     @Test
     void aCopyOfAnotherLogOrOfADoubtedLogIsRefused() throws IOException {
-        assertThatThrownBy(() -> CopyReader.open(remnant, LogEngine.ROCKS, NEXT_LOG, null))
+        assertThatThrownBy(() -> CopyReader.open(remnant, NEXT_LOG, null))
                 .hasMessageContaining("it has log " + StoreRig.LOG);
         Files.createFile(remnant.resolve("store/doubted"));
         assertThatThrownBy(() -> open(remnant)).hasMessageContaining("its log may be wrong");

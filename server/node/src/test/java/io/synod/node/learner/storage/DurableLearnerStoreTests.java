@@ -11,6 +11,7 @@ import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
@@ -100,11 +101,11 @@ class DurableLearnerStoreTests {
         }
         AtomicInteger openings = new AtomicInteger();
         DurableLearnerStore store = new DurableLearnerStore(directory(), StoreRig.identity("test", 0),
-                () -> StoreRig.ALL, _ -> {}, null, (TestEngine) (engine, identity) -> {
+                () -> StoreRig.ALL, _ -> {}, null, (segments, identity, owner) -> {
                     if (openings.incrementAndGet() == 1) {
                         throw new IOException("EIO");
                     }
-                    return RocksLogTable.open(engine, identity);
+                    return LogTable.Opener.SEGMENTS.open(segments, identity, owner);
                 }, Scheduler.SYSTEM, CommitPacing.USUAL);
 
         assertThatThrownBy(store::recover).isInstanceOf(StoreUnusableException.class).hasMessageContaining("EIO");
@@ -486,7 +487,7 @@ class DurableLearnerStoreTests {
             StoreRig.flipBit(flipped.resolve(directory().relativize(file).toString()), part * Files.size(file) / 10);
             try (StoreRig rig = StoreRig.open(flipped);
                     CopyReader remnant =
-                            CopyReader.open(StoreCopies.remnantsIn(flipped).getFirst(), LogEngine.ROCKS, StoreRig.LOG,
+                            CopyReader.open(StoreCopies.remnantsIn(flipped).getFirst(), StoreRig.LOG,
                                     null)) {
                 assertThat(delivered).filteredOn(one -> !one.equals(remnant.read(one.instance()))).hasSizeBetween(1, 9);
                 assertThat(rig.state.position()).isEqualTo(remnant.holding().holes().first() - 1);
@@ -511,8 +512,7 @@ class DurableLearnerStoreTests {
     /** F05: nothing is stored any more, that is told until it is taken, and the store is refused. */
     @Test
     void afterACommitThatFailedNothingIsStoredAndTheStoreIsRefused() throws InterruptedException {
-        try (StoreRig rig = StoreRig.open(directory(), (path, identity) -> new FailingLogTable(
-                RocksLogTable.open(path, identity), 2, new IOException("EIO")))) {
+        try (StoreRig rig = StoreRig.open(directory(), new FailingLogTable(2, new IOException("EIO")))) {
             // Only one, since of several the first may have its own commit.
             rig.append(1, 10);
             rig.settle();
@@ -530,8 +530,7 @@ class DurableLearnerStoreTests {
     /** F06: what found no room puts nothing in doubt that was stored. */
     @Test
     void afterAFullDiskTheNextStartGoesOn() throws InterruptedException {
-        try (StoreRig rig = StoreRig.open(directory(), (path, identity) -> new FailingLogTable(
-                RocksLogTable.open(path, identity), 2, new DiskFullException("no space", new IOException())))) {
+        try (StoreRig rig = StoreRig.open(directory(), new FailingLogTable(2, new DiskFullException("no space", new IOException())))) {
             rig.append(1, 10);
             rig.settle();
             rig.append(5, 10);

@@ -1,74 +1,32 @@
 package io.synod.node.learner.storage;
 
+import io.synod.node.learner.segment.LogOwner;
+import io.synod.node.learner.segment.LogTable;
+import io.synod.storage.StoreIdentity;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 
-/** An engine whose disk fails at one commit. */
-final class FailingLogTable implements LogTable {
-
-    private final LogTable table;
-    private final int failAt;
-    private final IOException failure;
-    private int tries;
-
-    FailingLogTable(LogTable table, int failAt, IOException failure) {
-        this.table = table;
-        this.failAt = failAt;
-        this.failure = failure;
-    }
+/** Opens real tables whose disk fails at one commit. */
+record FailingLogTable(int failAt, IOException failure) implements LogTable.Opener {
 
     @Override
-    public Loaded load() throws IOException {
-        return table.load();
-    }
-
-    @Override
-    public void commit(long commit, List<LogChange> changes) throws IOException {
-        tries++;
-        if (tries == failAt) {
-            throw failure;
-        }
-        table.commit(commit, changes);
-    }
-
-    @Override
-    public byte[] read(long instance) throws IOException {
-        return table.read(instance);
-    }
-
-    @Override
-    public void requireReadable(long first, long last) throws IOException {
-        table.requireReadable(first, last);
-    }
-
-    @Override
-    public byte[] readSnapshot(long instance) throws IOException {
-        return table.readSnapshot(instance);
-    }
-
-    @Override
-    public void copyTo(Path directory) throws IOException {
-        table.copyTo(directory);
-    }
-
-    @Override
-    public LogUpkeep upkeep() {
-        return table.upkeep();
-    }
-
-    @Override
-    public void stopErasing() {
-        table.stopErasing();
-    }
-
-    @Override
-    public void settle() {
-        table.settle();
-    }
-
-    @Override
-    public void close() {
-        table.close();
+    public LogTable open(Path directory, StoreIdentity identity, LogOwner owner) throws IOException {
+        LogTable table = SEGMENTS.open(directory, identity, owner);
+        AtomicInteger commits = new AtomicInteger();
+        return (LogTable) Proxy.newProxyInstance(LogTable.class.getClassLoader(), new Class<?>[] {LogTable.class},
+                (_, method, arguments) -> {
+                    if (method.getName().equals("commit") && commits.incrementAndGet() == failAt) {
+                        throw failure;
+                    }
+                    try {
+                        return method.invoke(table, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw Objects.requireNonNull(e.getCause());
+                    }
+                });
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.synod.learner.output.Delivered;
+import io.synod.node.learner.segment.LogChange;
 import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.node.policy.erasure.ErasureRecord.Gap;
 import io.synod.node.policy.erasure.ErasureSpan;
@@ -234,7 +235,7 @@ class KeptErasuresTests {
     void e11ANewLogInheritsTheErasuresThatOnlyTheStoredLogOrOnlyTheFileHas() throws Exception {
         try (TableRig rig = new TableRig(directory.resolve("store"))) {
             rig.append(5);
-            rig.table.upkeep().rewrite(List.of(new Delivered(4, batch(erasure(4, 4)), List.of())));
+            rig.table.rewrite(List.of(new Delivered(4, batch(erasure(4, 4)), List.of())));
             // This snapshot cannot be understood, so it must not make the search skip anything.
             rig.commit(new LogChange.SnapshotTaken(TableRig.snapshot(5), TableRig.MARK));
             rig.restart();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.learner.segment.LogChange;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import java.io.IOException;
@@ -57,7 +58,7 @@ class LogChangesTests {
             assertThat(rig.loaded.logId()).isEqualTo(taken.logId());
             assertThat(rig.loaded.first()).isEqualTo(7);
             assertThat(rig.loaded.marks()).containsOnlyKeys(6L);
-            assertThat(rig.table.readSnapshot(6)).isEqualTo(LogRecords.record(taken));
+            assertThat(LogRecords.snapshot(6, rig.table.readSnapshot(6))).isEqualTo(taken);
         }
     }
 
@@ -67,11 +68,11 @@ class LogChangesTests {
             rig.commit(new LogChange.Cut(2), new LogChange.SnapshotDropped(3));
             rig.word = "rewritten";
 
-            rig.table.upkeep().rewrite(rig.instances(1, 5));
-            rig.table.upkeep().rewrite(TableRig.snapshot(3));
+            rig.table.rewrite(rig.instances(1, 5));
+            rig.table.rewrite(TableRig.snapshot(3));
 
             rig.requireRecords(3, 5);
-            assertThat(FileSearch.holding(rig.engine, rig.marker(2))).isEmpty();
+            assertThat(FileSearch.holding(rig.directory, rig.marker(2))).isEmpty();
             assertThat(rig.table.readSnapshot(3)).isEmpty();
         }
     }
@@ -80,10 +81,10 @@ class LogChangesTests {
     void aBeginningThatIsTakenBackIsKeptAndCanBeRewritten() throws Exception {
         try (TableRig rig = filled()) {
             rig.commit(new LogChange.Cut(4));
-            rig.table.upkeep().fill(rig.instances(3, 4));
+            rig.table.fill(rig.instances(3, 4));
             rig.commit(new LogChange.Prepended(3, 5, TableRig.MARK));
             rig.word = "rewritten";
-            rig.table.upkeep().rewrite(rig.instances(3, 5));
+            rig.table.rewrite(rig.instances(3, 5));
             rig.restart();
 
             assertThat(rig.loaded.first()).isEqualTo(3);
@@ -110,10 +111,10 @@ class LogChangesTests {
             rig.skipTo(6);
             LearnerSnapshot erased = new LearnerSnapshot(6, StoreRig.LOG, Bytes.ofUtf8("erased"));
 
-            rig.table.upkeep().rewrite(erased);
-            rig.table.upkeep().rewrite(rig.instances(5, 5));
+            rig.table.rewrite(erased);
+            rig.table.rewrite(rig.instances(5, 5));
 
-            assertThat(rig.table.readSnapshot(6)).isEqualTo(LogRecords.record(erased));
+            assertThat(LogRecords.snapshot(6, rig.table.readSnapshot(6))).isEqualTo(erased);
             assertThat(rig.table.read(5)).isEmpty();
         }
     }

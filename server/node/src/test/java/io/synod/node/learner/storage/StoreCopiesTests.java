@@ -100,7 +100,7 @@ class StoreCopiesTests {
         Files.createDirectory(directory.resolve("remnant-1"));
         assertThat(copies.erasedThrough(50, changes::release)).isZero();
 
-        copies.openRemnants(remnant -> CopyReader.open(remnant, LogEngine.ROCKS, StoreRig.LOG, null));
+        copies.openRemnants(remnant -> CopyReader.open(remnant, StoreRig.LOG, null));
         assertThat(directory.resolve("set-aside-remnant-1")).exists();
         assertThat(changes.availablePermits()).isOne();
         assertThat(copies.erasedThrough(50, changes::release)).isEqualTo(Long.MAX_VALUE);
@@ -165,7 +165,7 @@ class StoreCopiesTests {
     void noUnfinishedCopyOutlastsAStartOrGetsIntoTheNextCopy() throws IOException {
         Files.createDirectories(directory.resolve("remnant.partial/left"));
         Files.createDirectories(directory.resolve("set-aside.forming/left"));
-        StoreRebuild.resume(directory);
+        StoreCopies.deletePartial(directory);
         assertThat(directory).isEmptyDirectory();
 
         Files.createDirectories(directory.resolve("remnant.partial/left"));

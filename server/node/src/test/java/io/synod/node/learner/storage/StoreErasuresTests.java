@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.thread.Scheduler;
@@ -18,10 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,7 +53,7 @@ class StoreErasuresTests {
         try (StoreRig rig = StoreRig.open(temporary.resolve("killed"))) {
             assertThat(rig.store.unfinishedErasures()).isEqualTo(Map.of(5L, NOTE, 6L, NOTE));
         }
-        assertThat(CopyCheck.read(temporary.resolve("backup"), LogEngine.ROCKS).last()).isEqualTo(6);
+        assertThat(CopyCheck.read(temporary.resolve("backup")).last()).isEqualTo(6);
         try (StoreRig rig = StoreRig.open(temporary.resolve("backup"))) {
             assertThat(rig.store.unfinishedErasures()).isEqualTo(Map.of(6L, NOTE));
         }
@@ -85,7 +82,7 @@ class StoreErasuresTests {
             appendErasure(rig);
         }
         try (DurableLearnerStore store = new DurableLearnerStore(directory(), StoreRig.identity("test", 0),
-                () -> StoreRig.ALL, _ -> {}, new Continuation(StoreRig.LOG, 5), LogEngine.ROCKS, Scheduler.SYSTEM)) {
+                () -> StoreRig.ALL, _ -> {}, new Continuation(StoreRig.LOG, 5), LogTable.Opener.SEGMENTS, Scheduler.SYSTEM)) {
             var unused = store.recover();
             assertThat(store.unfinishedErasures()).containsOnlyKeys(5L);
         }
@@ -127,48 +124,8 @@ class StoreErasuresTests {
     }
 
     @Test
-    void commitsGoOnDuringAPurgeAndCloseEndsIt() throws Exception {
-        CountDownLatch inPurge = new CountDownLatch(1);
-        Semaphore goOn = new Semaphore(0);
-        StoreRig rig = StoreRig.open(directory(), (engine, identity) -> {
-            RocksLogTable table = RocksLogTable.open(engine, identity);
-            table.measureRoomBy(() -> {
-                inPurge.countDown();
-                goOn.acquireUninterruptibly();
-                return Long.MAX_VALUE;
-            });
-            return table;
-        });
-        Thread closing = new Thread(rig::close);
-        FutureTask<Boolean> purge = new FutureTask<>(() -> {
-            rig.store.purge(5);
-            return true;
-        });
-        try {
-            rig.append(4, 100);
-            appendErasure(rig);
-            new Thread(purge).start();
-            assertThat(inPurge.await(20, TimeUnit.SECONDS)).isTrue();
-            rig.append(4, 600_000);
-            rig.settle();
-        } finally {
-            closing.start();
-            await().until(() -> closing.getState() == Thread.State.WAITING || !closing.isAlive());
-            goOn.release(1_000);
-            closing.join();
-        }
-
-        assertThatThrownBy(purge::get).cause().isInstanceOf(IOException.class).hasMessageContaining("closed");
-        try (StoreRig again = StoreRig.open(directory())) {
-            assertThat(again.store.stored()).isEqualTo(9);
-            assertThat(again.store.unfinishedErasures()).containsOnlyKeys(5L);
-        }
-    }
-
-    @Test
     void aFailedCommitFailsThePurgeAndKeepsTheNote() {
-        try (StoreRig rig = StoreRig.open(directory(), (engine, identity) -> new FailingLogTable(
-                RocksLogTable.open(engine, identity), 4, new DiskFullException("full", new IOException())))) {
+        try (StoreRig rig = StoreRig.open(directory(), new FailingLogTable(4, new DiskFullException("full", new IOException())))) {
             rig.append(1, 100);
             rig.settle();
             rig.store.beginErasure(1, NOTE);

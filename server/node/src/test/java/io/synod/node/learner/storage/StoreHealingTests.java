@@ -8,6 +8,8 @@ import static org.mockito.Mockito.mock;
 
 import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.StoreDamage;
+import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.node.policy.retention.RetainedLog;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
@@ -44,7 +46,6 @@ class StoreHealingTests {
         rig.skipTo(4);
         rig.append(5);
         rig.commit(new LogChange.SnapshotTaken(TableRig.snapshot(7), TableRig.MARK));
-        rig.table.settle();
         RetainedLog kept = new RetainedLog(StoreRig.ALL, 5, 9,
                 new TreeMap<>(Map.of(4L, TableRig.MARK, 7L, TableRig.MARK)), new TreeMap<>(Map.of(4L, 1, 7L, 1)));
         records.open(rig.table);
@@ -98,7 +99,7 @@ class StoreHealingTests {
 
         assertThat(healing.readOrDrop(7)).isEqualTo(rig.instances(7, 7).getFirst());
         assertThat(healing.readOrDrop(8)).isNull();
-        assertThat(FileSearch.holding(rig.engine, rig.marker(8))).isEmpty();
+        assertThat(FileSearch.holding(rig.directory, rig.marker(8))).isEmpty();
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.synod.learner.setup.LearnerRecovery;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.learner.segment.LogTable;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
@@ -57,7 +58,7 @@ final class StoreRig implements StoreReports, AutoCloseable {
     private RecordWindow window = new RecordWindow(1, 1, 1);
 
     private StoreRig(Path directory, StoreIdentity identity, Retention retention,
-            TestEngine opener, CommitPacing pacing) {
+            LogTable.Opener opener, CommitPacing pacing) {
         store = new DurableLearnerStore(directory, identity, () -> retention, _ -> {}, null, opener,
                 new WallClockScheduler(() -> wallMillis), pacing);
         try {
@@ -92,14 +93,14 @@ final class StoreRig implements StoreReports, AutoCloseable {
     }
 
     static StoreRig open(Path directory, Retention retention, CommitPacing pacing) {
-        return new StoreRig(directory, identity("test", 0), retention, RocksLogTable::open, pacing);
+        return new StoreRig(directory, identity("test", 0), retention, LogTable.Opener.SEGMENTS, pacing);
     }
 
     static StoreRig open(Path directory, StoreIdentity identity) {
-        return new StoreRig(directory, identity, ALL, RocksLogTable::open, CommitPacing.USUAL);
+        return new StoreRig(directory, identity, ALL, LogTable.Opener.SEGMENTS, CommitPacing.USUAL);
     }
 
-    static StoreRig open(Path directory, TestEngine opener) {
+    static StoreRig open(Path directory, LogTable.Opener opener) {
         return new StoreRig(directory, identity("test", 0), ALL, opener, CommitPacing.USUAL);
     }
 
@@ -215,7 +216,7 @@ final class StoreRig implements StoreReports, AutoCloseable {
                 Path target = to.resolve(from.relativize(path).toString());
                 if (Files.isDirectory(path)) {
                     Files.createDirectories(target);
-                } else if (!path.endsWith("LOCK")) {
+                } else {
                     Files.createDirectories(Objects.requireNonNull(target.getParent()));
                     Files.copy(path, target);
                 }
@@ -226,9 +227,9 @@ final class StoreRig implements StoreReports, AutoCloseable {
         }
     }
 
-    /** Returns the longest of the engine's files whose names end like this. */
+    /** Returns the longest of the log's files whose names end like this. */
     static Path file(Path directory, String suffix) throws IOException {
-        try (Stream<Path> files = Files.list(directory.resolve("store").resolve("engine"))) {
+        try (Stream<Path> files = Files.list(directory.resolve("store").resolve("log"))) {
             return files.filter(file -> file.toString().endsWith(suffix))
                     .reduce((a, b) -> a.toFile().length() >= b.toFile().length() ? a : b)
                     .orElseThrow();
@@ -237,7 +238,7 @@ final class StoreRig implements StoreReports, AutoCloseable {
 
     /** Has a copy forget that its last commit was synced, as a power cut does that came too soon. */
     static void forgetSync(Path directory) throws IOException {
-        Files.delete(directory.resolve("store").resolve("synced"));
+        Files.delete(directory.resolve("store/log/synced"));
     }
 
     static void flipBit(Path file, long offset) throws IOException {

@@ -2,10 +2,15 @@ package io.synod.node.learner.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.file.StoreFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogOwner;
+import io.synod.node.learner.segment.LogTable;
+import io.synod.node.learner.segment.SegmentedLog;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.retention.Retention.Mark;
@@ -18,30 +23,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 
 /** A learner's table on real files, which tests damage. */
-final class TableRig implements AutoCloseable {
+final class TableRig implements LogOwner, AutoCloseable {
 
     static final StoreIdentity IDENTITY = StoreRig.identity("test", 0);
     static final Mark MARK = new Mark(1, 2);
-    /** A record of this size has a block of its own. */
     static final int BLOCK = 5_000;
 
-    final Path engine;
-    RocksLogTable table;
+    final Path directory;
+    LogTable table;
     LogTable.Loaded loaded;
     volatile InstanceRanges dropped = InstanceRanges.NONE;
+    final List<Path> remnants = new CopyOnWriteArrayList<>();
     long last;
     /** The records that are made from now on have this word and this size. */
     String word = "value";
     int bytes = BLOCK;
-    private long commit;
 
     TableRig(Path store) throws IOException {
-        engine = Files.createDirectories(store).resolve("engine");
-        if (Files.notExists(engine)) {
-            RocksLogTable.make(engine, IDENTITY);
+        directory = Files.createDirectories(store).resolve("log");
+        if (Files.notExists(directory)) {
+            SegmentedLog.create(directory, IDENTITY);
         }
         open();
     }
@@ -52,11 +57,9 @@ final class TableRig implements AutoCloseable {
     }
 
     private void open() throws IOException {
-        table = RocksLogTable.open(engine, IDENTITY);
+        table = LogTable.Opener.SEGMENTS.open(directory, IDENTITY, this);
         loaded = table.load();
-        table.upkeep().whenUnreadable((instances, _) -> dropped = dropped.union(instances));
         last = loaded.last();
-        commit = loaded.commit();
     }
 
     String marker(long instance) {
@@ -75,7 +78,7 @@ final class TableRig implements AutoCloseable {
     }
 
     void commit(LogChange... changes) throws IOException {
-        table.commit(++commit, List.of(changes));
+        table.commit(List.of(changes));
     }
 
     void append(int count) throws IOException {
@@ -85,14 +88,17 @@ final class TableRig implements AutoCloseable {
             window.append(delivered, 0);
             changes.add(new LogChange.Appended(window, delivered.instance(), StoreRig.LOG));
         }
-        table.commit(++commit, changes);
+        table.commit(changes);
         last += count;
     }
 
     /** Appends instances, and returns the new file that has them. */
     Path appendFile(int count) throws IOException {
         append(count);
-        table.settle();
+        // A copy ends the segment.
+        Path copy = Files.createTempDirectory(directory.getParent(), "copy");
+        table.copyTo(copy, 1);
+        StoreFiles.deleteTree(copy);
         return fileWith(marker(last));
     }
 
@@ -106,14 +112,10 @@ final class TableRig implements AutoCloseable {
         last = instance;
     }
 
-    /** Returns the newest SST file that has a text. */
+    /** Returns the newest file that has a text. */
     Path fileWith(String text) throws IOException {
-        return FileSearch.holding(engine, text).stream().filter(file -> file.toString().endsWith(".sst"))
+        return FileSearch.holding(directory, text).stream()
                 .max(Comparator.naturalOrder()).orElseThrow();
-    }
-
-    Path manifest() throws IOException {
-        return engine.resolve(Files.readString(engine.resolve("CURRENT")).strip());
     }
 
     static int offsetOf(Path file, String text) throws IOException {
@@ -126,7 +128,7 @@ final class TableRig implements AutoCloseable {
         return file;
     }
 
-    /** Changes the file in place, since the engine may be reading it. */
+    /** Changes the file in place, since the table may be reading it. */
     static void flip(Path file, long offset, int bit) throws IOException {
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
             open.seek(offset);
@@ -140,7 +142,7 @@ final class TableRig implements AutoCloseable {
     InstanceRanges scrub(long first) throws IOException, InterruptedException {
         InstanceRanges unreadable = InstanceRanges.NONE;
         for (long at = first; at <= last;) {
-            LogTable.Checked checked = table.upkeep().check(at);
+            LogTable.Checked checked = table.check(at);
             assertThat(checked.covered().contains(at)).isTrue();
             unreadable = unreadable.union(checked.unreadable());
             at = checked.covered().last() + 1;
@@ -154,10 +156,15 @@ final class TableRig implements AutoCloseable {
         }
     }
 
-    /** Makes the engine open without its paranoid checks, by the loss of a file of 10 instances. */
-    void restartWithoutAFile() throws IOException {
-        Files.delete(appendFile(10));
-        restart();
+    @Override
+    public void onUnreadable(InstanceRanges instances, String what) {
+        dropped = dropped.union(instances);
+    }
+
+    @Override
+    public void keepRemnant(LogContent content) throws IOException {
+        remnants.add(Files.createTempDirectory(directory.getParent(), "remnant"));
+        content.writeTo(remnants.getLast());
     }
 
     @Override

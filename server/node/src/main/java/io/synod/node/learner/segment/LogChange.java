@@ -1,4 +1,4 @@
-package io.synod.node.learner.storage;
+package io.synod.node.learner.segment;
 
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.record.RecordWindow;
@@ -6,6 +6,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.retention.Retention.Mark;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.concurrent.CompletableFuture;
 
@@ -39,13 +40,9 @@ public sealed interface LogChange {
             return window.length(instance);
         }
 
-        /**
-         * Returns the record, which is valid until the commit has ended.
-         *
-         * @param spare has room for {@link #length} bytes, and may receive the record. The result is direct if it is
-         */
-        public ByteBuffer record(ByteBuffer spare) {
-            return window.record(instance, spare);
+        /** Returns the record, which is valid until the commit has ended. */
+        public List<ByteBuffer> parts() {
+            return window.parts(instance);
         }
     }
 
