@@ -46,6 +46,15 @@ public interface LogTable extends LogReader {
     record CheckedOthers(long bytes, List<Long> lostSnapshots) {}
 
     /**
+     * Returns some bytes of an instance's record, and reads and checks only their chunks (rule G2). It throws as
+     * {@link #read} does.
+     *
+     * @param fromEnd how many bytes before the record's end the first wanted byte lies
+     * @return an empty array if there is no record, or if it lacks those bytes
+     */
+    byte[] readPart(long instance, int fromEnd, int length) throws IOException;
+
+    /**
      * Makes changes durable. A crash may leave only some of them, as rule G3 says.
      *
      * @throws IOException if the changes are not known to be durable

@@ -74,11 +74,23 @@ final class Segment {
         if (place == null) {
             return new byte[0];
         }
-        byte[] record = new RecordInput(format, this::read, place.offset(), place.end()).read(instance, place);
-        if (record == null) {
+        return sound(new RecordInput(format, this::read, place.offset(), place.end()).read(instance, place), place);
+    }
+
+    /** Reads as {@link LogTable#readPart} does. */
+    byte[] readPart(long instance, int fromEnd, int length) throws IOException {
+        Place place = placeOf(instance);
+        if (place == null || length <= 0 || length > fromEnd || fromEnd > place.length()) {
+            return new byte[0];
+        }
+        return sound(readPart(place, place.length() - fromEnd, length), place);
+    }
+
+    private byte[] sound(byte @Nullable [] bytes, Place place) throws IOException {
+        if (bytes == null) {
             throw new IOException(path + " is damaged in the record at offset " + place.offset());
         }
-        return record;
+        return bytes;
     }
 
     private @Nullable Place placeOf(long instance) throws IOException {

@@ -135,6 +135,11 @@ public final class SegmentedLog implements LogTable {
     }
 
     @Override
+    public byte[] readPart(long instance, int fromEnd, int length) throws IOException {
+        return segments.read(instance, segment -> segment.readPart(instance, fromEnd, length));
+    }
+
+    @Override
     public byte[] readSnapshot(long instance) throws IOException {
         while (true) {
             Snapshots.Listed snapshot = files.state.snapshots.get(instance);

@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Segments implements AutoCloseable {
 
+    /** Reads from the segment of an instance, and returns an empty array if that segment lacks the bytes. */
+    @FunctionalInterface
+    interface Read {
+        byte[] from(Segment segment) throws IOException;
+    }
+
     private final Path directory;
     private final CommitTag tag;
     private final int openMax = FileBudget.ofThisProcess().segments();
@@ -102,10 +108,14 @@ final class Segments implements AutoCloseable {
 
     /** Reads as {@link LogReader#read} does. */
     byte[] read(long instance) throws IOException {
+        return read(instance, segment -> segment.read(instance));
+    }
+
+    byte[] read(long instance, Read read) throws IOException {
         while (true) {
             Segment segment = at(instance);
             try {
-                byte[] record = segment == null ? new byte[0] : segment.read(instance);
+                byte[] record = segment == null ? new byte[0] : read.from(segment);
                 if (record.length > 0 || Objects.equals(segment, at(instance))) {
                     return record;
                 }
