@@ -10,6 +10,7 @@ import io.synod.node.reading.StreamErasures;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.message.AcceptorBeacon.Status;
+import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -131,9 +132,11 @@ class DamagedAcceptorTests {
         try (InProcessCluster cluster = withStoppedVictim(1)) {
             Path identity = store().resolve("identity.properties");
             String own = Files.readString(identity);
-            Files.writeString(identity, own.replace("format=3", "format=4"));
+            Files.writeString(identity, own.replace("format=3", "format=4").replaceAll("checksum=.*", ""));
             requireRefusal(cluster, VICTIM, "its format is 4");
-            Files.writeString(identity, own.replace("cluster=", "cluster=other"));
+            StoreIdentity read = StoreIdentity.parse(own);
+            Files.write(identity,
+                    new StoreIdentity("other", read.role(), read.id(), read.storageId(), read.tag()).toLines());
             requireRefusal(cluster, VICTIM, "which holds the store of");
             Files.writeString(identity, own);
             try (FileChannel file = FileChannel.open(store().resolveSibling("lock"), StandardOpenOption.WRITE);

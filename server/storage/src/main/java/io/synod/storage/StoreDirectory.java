@@ -209,9 +209,18 @@ public final class StoreDirectory implements AutoCloseable {
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
+            requireChecksum(path, fresh);
             throw new StoreUnusableException("the store in " + path + " cannot be used: " + e.getMessage()
                     + "; unless a later version wrote that file, the store is damaged" + wayBack(fresh),
                     fresh.formatsAheadIn(store.resolve(IDENTITY)) > 0 ? null : e.getMessage(), e);
+        }
+    }
+
+    /** A flipped bit must not make a store seem to be another node's or a later version's, which stops a replica. */
+    private static void requireChecksum(Path path, StoreIdentity fresh) throws IOException {
+        Path file = path.resolve(BackupLayout.STORE).resolve(IDENTITY);
+        if (StoreIdentity.failsChecksum(file)) {
+            throw damaged(path, fresh, file + " does not match its checksum", null);
         }
     }
 
@@ -240,6 +249,7 @@ public final class StoreDirectory implements AutoCloseable {
 
     private void requireSound(StoreIdentity fresh) throws IOException {
         if (!identity.owner().equals(fresh.owner())) {
+            requireChecksum(path, fresh);
             throw new StoreUnusableException(property(fresh) + " is '" + path + "', which holds the store of "
                     + identity.owner() + "; this is " + fresh.owner() + ": set another directory. If the store has "
                     + "always been this node's, " + file(IDENTITY) + " is damaged" + wayBack(fresh));

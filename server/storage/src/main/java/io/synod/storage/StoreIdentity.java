@@ -6,6 +6,7 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Locale;
 import java.util.Properties;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * Identifies the owner of a store. A store's identity never changes.
@@ -33,6 +35,7 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
     private static final int FORMAT = 3;
 
     private static final int HEX = 16;
+    private static final String CHECKSUM = "checksum=";
 
     /**
      * Returns the identity for a new store.
@@ -46,13 +49,30 @@ public record StoreIdentity(String cluster, RoleType role, int id, StorageId sto
 
     /** Returns the identity as lines that people and {@link #read} can read. */
     public List<String> toLines() {
-        return List.of(
-                "# The store of " + name(role) + " " + id
-                        + ". It is bound to what stands here; to change it is to damage the store.",
+        List<String> entries = List.of(
                 "format=" + FORMAT, "cluster=" + escaped(cluster), name(role) + "=" + id,
                 "storage.generation=" + storageId.generation(),
                 "storage.random=" + Long.toHexString(storageId.random()),
                 "tag.high=" + Long.toHexString(tag.high()), "tag.low=" + Long.toHexString(tag.low()));
+        String heading = "# The store of " + name(role) + " " + id
+                + ". It is bound to what stands here; to change it is to damage the store.";
+        return Stream.of(List.of(heading), entries, List.of(checksumLine(entries))).flatMap(List::stream).toList();
+    }
+
+    private static String checksumLine(List<String> entries) {
+        CRC32C crc = new CRC32C();
+        crc.update(String.join("\n", entries).getBytes(StandardCharsets.UTF_8));
+        return CHECKSUM + Long.toHexString(crc.getValue());
+    }
+
+    /**
+     * Returns whether a file has a checksum that its entries do not match. That tells a damaged file from the file of
+     * another node or of a later format. Formats 1 and 2 have no checksum.
+     */
+    static boolean failsChecksum(Path file) throws IOException {
+        List<String> lines = StoreFiles.read(file).lines().filter(line -> !line.startsWith("#")).toList();
+        return !lines.isEmpty() && lines.getLast().contains(CHECKSUM)
+                && !lines.getLast().equals(checksumLine(lines.subList(0, lines.size() - 1)));
     }
 
     /** Writes the file of this identity anew if it is missing or has changed. */

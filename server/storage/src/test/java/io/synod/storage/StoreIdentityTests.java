@@ -31,7 +31,7 @@ class StoreIdentityTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"ACCEPTOR, 3", "LEARNER, 2"})
+    @CsvSource({"ACCEPTOR, 3", "LEARNER, 3"})
     void anEarlierFormatIsReadAndALaterOneIsRefusedInOneLine(RoleType role, int format) throws IOException {
         StoreIdentity identity = new StoreIdentity("test", role, 0, new StorageId(1, 2), new CommitTag(3, 4));
         String text = String.join("\n", identity.toLines());
@@ -49,7 +49,8 @@ class StoreIdentityTests {
     void whatIsMissingOrWrongIsRefused() throws IOException {
         List<String> lines = new StoreIdentity("test", RoleType.ACCEPTOR, 0, new StorageId(1, 2), new CommitTag(3, 4))
                 .toLines();
-        for (int line = 1; line < lines.size(); line++) {
+        // The first line is a comment, and earlier formats lack the last line.
+        for (int line = 1; line < lines.size() - 1; line++) {
             List<String> wrong = new ArrayList<>(lines);
             String removed = wrong.remove(line);
             Path file = Files.write(directory.resolve("identity.properties"), wrong);
