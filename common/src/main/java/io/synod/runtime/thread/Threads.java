@@ -2,6 +2,7 @@ package io.synod.runtime.thread;
 
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Waits for threads that were told to end, so that no thread is left running after an application has closed a node.
@@ -21,9 +22,17 @@ public final class Threads {
      * the action would skip its waits and leave stores open.
      */
     public static void despiteInterrupt(Runnable stop) {
+        var unused = getDespiteInterrupt(() -> {
+            stop.run();
+            return true;
+        });
+    }
+
+    /** As {@link #despiteInterrupt}, for an action with a result, such as one whose files an interrupt would close. */
+    public static <T> T getDespiteInterrupt(Supplier<T> action) {
         boolean interrupted = Thread.interrupted();
         try {
-            stop.run();
+            return action.get();
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Opens stores. An I/O failure on a full disk says nothing about the store, so the store is opened again when there is
- * room. A node that was started on a full disk thus continues by itself.
+ * Opens stores. A node that was started on a full disk waits for room, and then continues by itself. Any other error of
+ * the host ends the start with its remedy, since the free bytes do not show when a quota is raised or an inode is free.
  */
 public final class StoreOpening {
 
@@ -25,7 +25,7 @@ public final class StoreOpening {
         }
     }
 
-    /** This room is more than an opening needs to unpack native code and to write the engine's log to new files. */
+    /** This room is more than a start needs to unpack native code, and to write a learner's newest segment anew. */
     static final long ROOM_BYTES = 128 << 20;
 
     private static final Logger log = Logger.of(StoreOpening.class);
@@ -61,7 +61,8 @@ public final class StoreOpening {
     static <T> T open(Path path, Supplier<T> attempt, FreeSpace space) {
         while (true) {
             try {
-                return despiteInterrupt(attempt);
+                // An interrupt that is pending still ends a wait for room.
+                return Threads.getDespiteInterrupt(attempt);
             } catch (StoreUnusableException e) {
                 if (!lacksRoom(path, space, e)) {
                     throw e;
@@ -71,23 +72,12 @@ public final class StoreOpening {
         }
     }
 
-    /** An interrupt that is pending would close the files that the attempt opens. It still ends a wait for room. */
-    private static <T> T despiteInterrupt(Supplier<T> attempt) {
-        boolean wasInterrupted = Thread.interrupted();
-        try {
-            return attempt.get();
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
-    }
-
-    /** Only an I/O failure can be due to lack of room; data that was read and found wrong cannot. */
+    /** Data that was read and found wrong is no better with more room. */
     private static boolean lacksRoom(Path path, FreeSpace space, StoreUnusableException failure) {
         try {
-            return failure.getCause() instanceof DiskFullException
-                    || failure.getCause() instanceof IOException && space.freeBytes(path) < ROOM_BYTES;
+            Throwable cause = failure.getCause();
+            return failure.damage() == null && cause instanceof IOException
+                    && HostErrors.isDiskFull(cause, space.freeBytes(path));
         } catch (IOException e) {
             failure.addSuppressed(e);
             return false;

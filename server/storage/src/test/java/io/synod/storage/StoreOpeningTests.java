@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Queue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +25,6 @@ class StoreOpeningTests {
     private static final class Disk implements StoreOpening.FreeSpace {
 
         private final Queue<Long> free;
-        private int pauses;
         private boolean ending;
 
         Disk(Long... free) {
@@ -36,7 +38,6 @@ class StoreOpeningTests {
 
         @Override
         public void pause() throws InterruptedException {
-            pauses++;
             if (ending) {
                 throw new InterruptedException();
             }
@@ -49,26 +50,30 @@ class StoreOpeningTests {
     void whatFailsOnAFullDiskIsOpenedAgainWhenThereIsRoom() {
         Disk disk = new Disk(LITTLE, LITTLE, LITTLE, ENOUGH);
 
-        assertThat(StoreOpening.open(STORE, failing(1, new IOException("EIO")), disk)).isEqualTo("opened");
+        assertThat(StoreOpening.open(STORE, failing(1, noSpace()), disk)).isEqualTo("opened");
 
         assertThat(attempts).isEqualTo(2);
         assertThat(disk.free).isEmpty();
     }
 
-    /** As when there was room again before anybody looked. */
+    /** More room would cure none of these, so a wait for it would hide the cause for ever. */
     @Test
-    void aDiskThatTheEngineFoundFullIsTriedAgainHoweverMuchRoomThereIs() {
-        Disk disk = new Disk(ENOUGH, ENOUGH);
-
-        assertThat(StoreOpening.open(STORE, failing(2, new DiskFullException("full", new IOException())), disk))
-                .isEqualTo("opened");
-
-        assertThat(disk.pauses).isEqualTo(2);
+    void anotherErrorOfTheHostOrDamageIsSaidAlsoOnASmallDisk() {
+        for (IOException cause : List.of(new AccessDeniedException("state-a"), new IOException("Disk quota exceeded"),
+                new FileSystemException("lock", null, "No space left on device"),
+                new FileSystemException("lock", null, "Read-only file system"))) {
+            assertThatThrownBy(() -> StoreOpening.open(STORE, failing(Integer.MAX_VALUE, cause), new Disk(LITTLE)))
+                    .hasCause(cause);
+        }
+        StoreUnusableException damage = new StoreUnusableException("damaged", "damaged", new IOException("cut short"));
+        assertThatThrownBy(() -> StoreOpening.open(STORE, () -> {
+            throw damage;
+        }, new Disk(0L))).isSameAs(damage);
     }
 
     @Test
     void whatFailsWhereThereIsRoomIsNotTriedAgain() {
-        assertThatThrownBy(() -> StoreOpening.open(STORE, failing(1, new IOException("EIO")), new Disk(ENOUGH)))
+        assertThatThrownBy(() -> StoreOpening.open(STORE, failing(1, noSpace()), new Disk(ENOUGH)))
                 .isInstanceOf(StoreUnusableException.class)
                 .hasMessage("failure 1");
 
@@ -87,7 +92,7 @@ class StoreOpeningTests {
     void whatFailsAgainOnceThereIsRoomIsSaid() {
         Disk disk = new Disk(LITTLE, ENOUGH, ENOUGH);
 
-        assertThatThrownBy(() -> StoreOpening.open(STORE, failing(2, new IOException("EIO")), disk))
+        assertThatThrownBy(() -> StoreOpening.open(STORE, failing(2, noSpace()), disk))
                 .hasMessage("failure 2");
     }
 
@@ -101,11 +106,15 @@ class StoreOpeningTests {
         Disk disk = new Disk(LITTLE, LITTLE);
         disk.ending = true;
 
-        assertThatThrownBy(() -> StoreOpening.open(STORE, failing(1, new IOException("EIO")), disk))
+        assertThatThrownBy(() -> StoreOpening.open(STORE, failing(1, noSpace()), disk))
                 .hasMessageContaining("told to end while it waited for room")
                 .hasMessageContaining("the store is unchanged");
 
         assertThat(Thread.interrupted()).isTrue();
+    }
+
+    private static IOException noSpace() {
+        return new IOException("No space left on device");
     }
 
     private Supplier<String> failing(int until, @Nullable Throwable cause) {

@@ -4,6 +4,7 @@ import io.synod.file.StoreFiles;
 import io.synod.node.part.NodeDescription;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.RoleType;
+import io.synod.storage.HostErrors;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.io.StringReader;
@@ -56,7 +57,11 @@ public final class NewLogNote {
             if (note.containsKey(UNUSED)) {
                 // The configuration on the disk may have changed while the node ran, and is older than the note all the
                 // same.
-                write(configured, logOf(note), false);
+                try {
+                    write(configured, logOf(note), false);
+                } catch (IOException e) {
+                    throw unusable(configured, e);
+                }
                 note = read(file(configured));
             }
             if (!note.isEmpty()) {
@@ -71,10 +76,18 @@ public final class NewLogNote {
             }
             return overrides;
         } catch (IOException | IllegalArgumentException e) {
+            if (HostErrors.isOfTheHost(e)) {
+                throw unusable(configured, e);
+            }
             throw new StoreUnusableException(file(configured) + " cannot be read (" + e.getMessage()
                     + "): put paxos.cluster.continues and the present members into the configuration, and delete it",
                     e);
         }
+    }
+
+    private static StoreUnusableException unusable(NodeDescription node, Exception ofTheHost) {
+        return new StoreUnusableException(file(node) + " cannot be used: "
+                + HostErrors.explain(StoreFiles.parentOf(file(node)), ofTheHost), ofTheHost);
     }
 
     private static NewLog logOf(Properties note) {

@@ -14,9 +14,11 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.storage.CheckedLineReader;
 import io.synod.storage.CheckedLines;
+import io.synod.storage.HostErrors;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.BufferUnderflowException;
 import java.nio.charset.StandardCharsets;
@@ -186,9 +188,13 @@ public record ErasureFile(Path path, LogId log, long shared) {
             throws IOException {
         long last = next.lastOf(loaded.logId());
         ErasureRecord record = new ErasureRecord();
-        ErasureSpan.search(new ErasureRecord.Gap(last, Math.max(last, loaded.last())),
-                instance -> loaded.snapshots().containsKey(instance) ? lastErasure(table, instance) : instance,
-                instance -> batch(table, instance), span -> record.inherit(span.erasures(), last));
+        try {
+            ErasureSpan.search(new ErasureRecord.Gap(last, Math.max(last, loaded.last())),
+                    instance -> loaded.snapshots().containsKey(instance) ? lastErasure(table, instance) : instance,
+                    instance -> batch(table, instance), span -> record.inherit(span.erasures(), last));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
         ErasureFile file = of(directory, next.log(), next);
         file.bequeath(record);
         file.noteSpansIn(record);
@@ -208,6 +214,9 @@ public record ErasureFile(Path path, LogId log, long shared) {
         try {
             return LogRecords.read(instance, table.read(instance)).batch();
         } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {
+            if (e instanceof IOException failure && HostErrors.isOfTheHost(e)) {
+                throw new UncheckedIOException(failure);
+            }
             logger.warn("Instance {}, which the new log leaves out, cannot be read, so an erasure in it may be"
                     + " undone: {}", instance, e.toString());
             return Bytes.EMPTY;

@@ -6,6 +6,7 @@ import io.synod.learner.state.LogRetention;
 import io.synod.logging.Logger;
 import io.synod.node.policy.retention.RetentionNote;
 import io.synod.protocol.ChosenLimits;
+import io.synod.storage.HostErrors;
 import io.synod.storage.StoreOpening;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public final class RetentionFiles {
      * @param directory the learner's data directory
      * @param configured the limits that the learner's configuration names
      * @param isEmpty whether the store has no instance
-     * @throws StoreUnusableException if a file cannot be written
+     * @throws StoreUnusableException if the host keeps a file from being read or written
      */
     public static RetentionFiles open(Path directory, RetentionLimits configured, boolean isEmpty) {
         return StoreOpening.open(directory, () -> {
@@ -57,6 +58,10 @@ public final class RetentionFiles {
                     first = new RetentionNote(configured.toChosen().or(before), null, false);
                 }
             } catch (IOException | IllegalArgumentException e) {
+                if (HostErrors.isOfTheHost(e)) {
+                    // The configured limits may be lower than those in the note.
+                    throw unusable(directory, "read", e);
+                }
                 files.damage = e;
                 first = configured.isComplete() ? new RetentionNote(configured.toChosen(), null, false) : null;
             }
@@ -65,10 +70,15 @@ public final class RetentionFiles {
                     files.store(first);
                 }
             } catch (IOException e) {
-                throw new StoreUnusableException(note(directory) + " cannot be written: " + e, e);
+                throw unusable(directory, "written", e);
             }
             return files;
         });
+    }
+
+    private static StoreUnusableException unusable(Path directory, String done, Exception cause) {
+        return new StoreUnusableException(
+                note(directory) + " cannot be " + done + ": " + HostErrors.explain(directory, cause), cause);
     }
 
     private static @Nullable RetentionNote read(Path directory) throws IOException {
@@ -115,7 +125,7 @@ public final class RetentionFiles {
         try {
             store(new RetentionNote(log.policy().limits(), null, false));
         } catch (IOException e) {
-            throw new StoreUnusableException(note(directory) + " cannot be written: " + e, e);
+            throw unusable(directory, "written", e);
         }
         return stored;
     }
@@ -126,7 +136,7 @@ public final class RetentionFiles {
         try {
             var unused = checked(directory);
         } catch (IOException e) {
-            if (known == null) {
+            if (known == null || HostErrors.isOfTheHost(e)) {
                 throw e;
             }
             logger.error("The note of retention is written anew: {}", e.getMessage());

@@ -7,7 +7,7 @@ import io.synod.node.learner.storage.StoreCopy.Kind;
 import io.synod.protocol.InstanceRanges;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
-import io.synod.storage.ReadFailures;
+import io.synod.storage.HostErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +117,7 @@ public final class StoreCopies implements AutoCloseable {
                 try {
                     remnants.put(remnant, opener.open(remnant));
                 } catch (IOException e) {
-                    if (ReadFailures.isOfTheHost(e)) {
+                    if (HostErrors.isOfTheHost(e)) {
                         throw e;
                     }
                     setAside(data, remnant, String.valueOf(e.getMessage()));

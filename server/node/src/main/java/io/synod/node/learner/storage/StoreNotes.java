@@ -6,9 +6,9 @@ import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.logging.Logger;
 import io.synod.protocol.InstanceRanges;
+import io.synod.storage.HostErrors;
 import io.synod.storage.StoreDirectory;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,9 +49,10 @@ final class StoreNotes {
         suspectNoted = readSuspectLog(suspect);
         try {
             damageNoted = readDamage(unreadable);
-        } catch (FileSystemException e) {
-            throw e;
         } catch (IOException e) {
+            if (HostErrors.isOfTheHost(e)) {
+                throw e;
+            }
             log.error("The note of the store's holes is dropped, and a new scrub finds them again: {}", e.getMessage());
             // What the scrub and backups have checked so far may have those holes.
             for (String name : List.of("scrub", "checked-files", UNREADABLE)) {
@@ -144,7 +145,8 @@ final class StoreNotes {
             if (!failureTold) {
                 failureTold = true;
                 log.error("The fault of the store in {} could not be recorded there ({}), and the learner tries again:"
-                        + " make sure that this learner is not started on that store meanwhile", path, e.toString());
+                        + " make sure that this learner is not started on that store meanwhile", path,
+                        HostErrors.explain(path, e));
             }
         }
     }
