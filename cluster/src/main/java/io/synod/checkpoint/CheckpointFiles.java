@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
@@ -191,14 +190,13 @@ public final class CheckpointFiles {
         return parsed.name();
     }
 
-    /** Returns the files of all checkpoints in a directory; none if the directory is missing. */
+    /** Returns the files of all checkpoints in a directory, and no files of others; none if it is missing. */
     public static List<Path> in(Path directory) throws IOException {
         if (Files.notExists(directory)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
-        }
+        return StoreFiles.list(directory).stream()
+                .filter(file -> parseFileName(String.valueOf(file.getFileName())) != null).toList();
     }
 
     /**

@@ -321,20 +321,19 @@ public final class StoreFiles {
         return candidate;
     }
 
-    /** Returns the total bytes of the files below a directory; 0 if the directory cannot be listed. */
-    public static long bytesBelow(Path directory) {
-        try (Stream<Path> walk = Files.walk(directory)) {
-            return walk.mapToLong(StoreFiles::length).sum();
-        } catch (IOException | UncheckedIOException e) {
-            return 0;
-        }
-    }
-
-    private static long length(Path path) {
+    /**
+     * Returns the total bytes of a file, or of the files below a directory. The path itself may be a link. What cannot
+     * be read counts nothing, such as the folder {@code lost+found} or a file that is deleted meanwhile.
+     */
+    public static long bytesBelow(Path path) {
         try {
-            return Files.isRegularFile(path) ? Files.size(path) : 0;
-        } catch (IOException e) {
-            // The engine has deleted the file meanwhile.
+            BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
+            if (!attributes.isDirectory()) {
+                return attributes.isRegularFile() ? attributes.size() : 0;
+            }
+            return list(path).stream().filter(entry -> !Files.isSymbolicLink(entry)).mapToLong(StoreFiles::bytesBelow)
+                    .sum();
+        } catch (IOException unreadable) {
             return 0;
         }
     }

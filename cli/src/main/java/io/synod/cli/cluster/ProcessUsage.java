@@ -1,5 +1,6 @@
 package io.synod.cli.cluster;
 
+import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -37,7 +38,8 @@ public final class ProcessUsage {
             ServiceProcess process = data.living(service);
             values.add(process == null ? 0 : residentKib(process.pid()));
         }
-        services.forEach(service -> values.add(bytes(data.logFile(service)) + bytes(data.storeDirectory(service))));
+        services.forEach(service -> values.add(
+                StoreFiles.bytesBelow(data.logFile(service)) + StoreFiles.bytesBelow(data.storeDirectory(service))));
         return values;
     }
 
@@ -49,18 +51,5 @@ public final class ProcessUsage {
         } catch (IOException | UncheckedIOException _) {
             return 0;
         }
-    }
-
-    /** The bytes of a file, or of all files below a directory; what vanishes meanwhile counts nothing. */
-    private static long bytes(Path path) {
-        long sum = 0;
-        try (Stream<Path> files = Files.walk(path)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                sum += Files.size(file);
-            }
-        } catch (IOException | UncheckedIOException _) {
-            return sum;
-        }
-        return sum;
     }
 }

@@ -18,6 +18,7 @@ import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Continuation;
 import io.synod.retention.CheckpointCatalog;
 import io.synod.retention.CheckpointCatalog.Entry;
+import io.synod.storage.HostErrors;
 import io.synod.storage.StoreUnusableException;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -37,6 +38,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,10 @@ public final class CheckpointStore {
 
     private static final Logger logger = Logger.of(CheckpointStore.class);
 
+    /** The names of drafts, of the snapshots that an embedded member spools here, and of files that are replaced. */
+    private static final Pattern UNFINISHED =
+            Pattern.compile("forming-.*|snapshot-.*\\.tmp|.*" + Pattern.quote(CheckpointFiles.SUFFIX + ".new"));
+
     private final AtomicLong damagedFiles = new AtomicLong();
     private final Path directory;
     private final LostCheckpoints lost;
@@ -80,6 +86,7 @@ public final class CheckpointStore {
 
     /**
      * Opens a directory, creating it if it is missing, and deletes the files that an earlier process did not finish.
+     * Files of others stay.
      *
      * @param kept how many checkpoints of each name are kept
      * @param logId supplies the id of this learner's log; {@link LogId#UNKNOWN} while the learner knows none
@@ -104,32 +111,31 @@ public final class CheckpointStore {
         try {
             StoreFiles.createDirectories(directory);
             lost = new LostCheckpoints(directory);
-            try (Stream<Path> files = Files.list(directory)) {
-                for (Path file : files.toList()) {
-                    if (file.toString().endsWith(CheckpointFiles.SUFFIX)) {
-                        load(file, found);
-                    } else {
-                        Files.deleteIfExists(file);
-                    }
+            for (Path file : StoreFiles.list(directory)) {
+                String name = String.valueOf(file.getFileName());
+                FileName named = CheckpointFiles.parseFileName(name);
+                if (named != null) {
+                    load(file, named, found);
+                } else if (UNFINISHED.matcher(name).matches()) {
+                    Files.deleteIfExists(file);
                 }
             }
             catalog = new CheckpointCatalog<>(kept, continuation, found);
             notes = CheckpointNotes.read(directory);
             dropDeleted();
         } catch (IOException e) {
-            throw new StoreUnusableException("the checkpoints in " + directory + " cannot be used: " + e.getMessage(),
-                    e);
+            throw new StoreUnusableException("the checkpoints in " + directory + " cannot be used: "
+                    + HostErrors.explain(directory, e), e);
         }
     }
 
-    private void load(Path file, List<Entry<Checkpoint>> found) throws IOException {
+    private void load(Path file, FileName named, List<Entry<Checkpoint>> found) throws IOException {
         try {
             CheckpointFiles.Head head = CheckpointFiles.head(file);
             found.add(head.entry());
             noteState(head.entry().contents(), head.state());
         } catch (IOException e) {
-            FileName named = CheckpointFiles.parseFileName(file.getFileName().toString());
-            if (named == null || !LostCheckpoints.isDamage(e)) {
+            if (HostErrors.isOfTheHost(e)) {
                 throw e;
             }
             damagedFiles.incrementAndGet();
@@ -545,7 +551,7 @@ public final class CheckpointStore {
                 CheckpointFiles.requireReadable(file);
             }
         } catch (IOException e) {
-            if (!LostCheckpoints.isDamage(e)) {
+            if (HostErrors.isOfTheHost(e)) {
                 throw e;
             }
             damagedFiles.incrementAndGet();

@@ -7,7 +7,6 @@ import io.synod.logging.Logger;
 import io.synod.protocol.entry.ObjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -35,12 +34,6 @@ final class LostCheckpoints {
                 lost.add(parsed);
             }
         }
-    }
-
-    /** Tells damage from a file that cannot be opened now. A sector that the disk fails to read has no subclass. */
-    static boolean isDamage(IOException failure) {
-        return failure instanceof CheckpointFiles.DamagedException || failure instanceof NoSuchFileException
-                || failure.getClass() == IOException.class;
     }
 
     /** Takes a file out of use. A list of skipped commands leaves a {@linkplain CheckpointFiles#isLostList trace}. */

@@ -306,6 +306,18 @@ class CheckpointStoreTests {
     }
 
     @Test
+    void filesOfOthersStayAndAreNoCheckpoints() throws IOException {
+        Checkpoint stored = put(open(), 10, 100);
+        List<Path> others = List.of(Files.createFile(directory.resolve("._" + file().getFileName())),
+                Files.createFile(directory.resolve("README")),
+                Files.createFile(Files.createDirectory(directory.resolve("lost+found")).resolve("#12")));
+
+        assertThat(open().all()).containsExactly(stored);
+        assertThat(CheckpointFiles.in(directory)).hasSize(1);
+        assertThat(others).allMatch(Files::exists);
+    }
+
+    @Test
     void aDamagedCheckpointIsNeverHandedOutWhole() throws IOException {
         Checkpoint stored = put(open(), 10, 200_000);
         Path file = file();
