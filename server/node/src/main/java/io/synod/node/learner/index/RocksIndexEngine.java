@@ -3,7 +3,9 @@ package io.synod.node.learner.index;
 import io.synod.file.StoreFiles;
 import io.synod.storage.EngineFiles;
 import io.synod.storage.EngineVersion;
+import io.synod.storage.ResourceExhaustedException;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
@@ -113,6 +116,12 @@ final class RocksIndexEngine implements IndexEngine {
     static IndexEngine open(Path directory) throws IOException {
         if (Files.exists(directory.resolve("CURRENT"))) {
             EngineFiles.requireOpenable(directory);
+            // Some versions of RocksDB report a file that they may not open as corruption.
+            for (Path file : StoreFiles.list(directory)) {
+                if (file.toString().endsWith(".sst")) {
+                    FileChannel.open(file).close();
+                }
+            }
         }
         // RocksDB would make the directory open to all users.
         return new RocksIndexEngine(StoreFiles.createUnsyncedDirectories(directory));
@@ -130,8 +139,12 @@ final class RocksIndexEngine implements IndexEngine {
         }
     }
 
-    private static IOException failed(RocksDBException cause) {
-        return new IOException(cause.getMessage(), cause);
+    /** An I/O error may also be a bad sector or a missing file. {@link LogFollower} finds out which it is. */
+    static IOException failed(RocksDBException cause) {
+        Status status = cause.getStatus();
+        return status != null && status.getCode() == Status.Code.IOError
+                ? new ResourceExhaustedException(String.valueOf(cause.getMessage()), cause)
+                : new IOException(cause.getMessage(), cause);
     }
 
     @Override
