@@ -55,6 +55,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogFormation {
 
+    private static final String RESTARTING = "remove the cause, and restart it on the same store";
+
     /** The state that this acceptor keeps about another acceptor. */
     private static final class Peer {
         /** The first storage id that was heard from the peer. */
@@ -79,6 +81,8 @@ final class LogFormation {
     /** Whether the store is unusable, because it has failed or belongs to a log that has ended. */
     private boolean storageFailed;
     private boolean lacksStore;
+    /** Whether the store has failed in this process. Only the next start can tell whether it has lost anything. */
+    private boolean needsRestart;
     /** The learners that have delivered instances of a log other than this acceptor's. */
     private final BitSet learnersElsewhere = new BitSet();
     /** Whether any learner is known to have delivered instances of the log that this acceptor votes in. */
@@ -259,9 +263,10 @@ final class LogFormation {
      * (rule S2).
      */
     void onStorageFailed(String reason) {
+        needsRestart |= !storageFailed;
         storageFailed = true;
         if (status != Status.OUT) {
-            stayOut("its store has failed: " + reason);
+            stayOut("its store has failed: " + reason + "; " + RESTARTING);
         }
     }
 
@@ -416,7 +421,7 @@ final class LogFormation {
     /** Returns what an operator must do so that the acceptor votes again. */
     RejoinRemedy remedy() {
         if (status == Status.FORMING || status == Status.VOTING || outForLearners || removed != null
-                || awaitsCorrection()) {
+                || awaitsCorrection() || needsRestart) {
             return RejoinRemedy.NONE;
         }
         Membership members = told == null ? configured : told.newest();
@@ -455,6 +460,9 @@ final class LogFormation {
         if (outForLearners) {
             return "it has lost nothing, and a rejoin would discard what it holds (" + reason
                     + "); then start it again";
+        }
+        if (needsRestart) {
+            return "its store has failed, and may have lost nothing: " + RESTARTING;
         }
         if (awaitsCorrection()) {
             return "it knows of no log that it could rejoin (" + reason + ")";

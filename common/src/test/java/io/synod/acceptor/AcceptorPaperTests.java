@@ -149,8 +149,9 @@ class AcceptorPaperTests {
                 .allSatisfy(message -> assertThat(((AcceptorBeacon) message).status())
                         .isEqualTo(AcceptorBeacon.Status.OUT));
         assertThat(bench.effects.outputs())
-                .containsExactly(new AcceptorStatusChanged(AcceptorBeacon.Status.OUT, "its store has failed: EIO",
-                        RejoinRemedy.EMPTY_AND_REJOIN));
+                .containsExactly(new AcceptorStatusChanged(AcceptorBeacon.Status.OUT,
+                        "its store has failed: EIO; remove the cause, and restart it on the same store",
+                        RejoinRemedy.NONE));
         assertThat(bench.accept(LOW, 1, Bytes.EMPTY)).extracting(Outgoing::message)
                 .containsExactly(new AcceptRefused(LOW, 1, AcceptRefused.Reason.NOT_VOTING));
         assertThat(bench.prepare(HIGH, 1)).isEmpty();

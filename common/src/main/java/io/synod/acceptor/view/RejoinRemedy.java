@@ -4,7 +4,8 @@ package io.synod.acceptor.view;
 public enum RejoinRemedy {
     /**
      * None of these remedies applies. Usually the acceptor votes, or will vote without help. This value is also used if
-     * the acceptor was removed, or if it stopped voting because most learners belong to another log.
+     * the acceptor was removed, if it stopped voting because most learners belong to another log, or if its store has
+     * failed and it needs a restart.
      */
     NONE,
     /** Tell the acceptor to rejoin. */

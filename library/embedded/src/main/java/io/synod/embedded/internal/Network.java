@@ -24,7 +24,7 @@ record Network(Placement placement, HttpPort.@Nullable Binder binder, Function<@
 
     /** Returns the sockets of the operating system. */
     static Network ofSockets(@Nullable SSLContext tls) {
-        return new Network(Placement.withSockets(), ServerSocket::new, token -> new ServiceCalls(token, tls), tls);
+        return new Network(Placement.embedded(), ServerSocket::new, token -> new ServiceCalls(token, tls), tls);
     }
 
     /** Returns the network of a single node, which reaches only the clients beside it. */

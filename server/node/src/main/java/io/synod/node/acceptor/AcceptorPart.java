@@ -18,6 +18,7 @@ import io.synod.cluster.property.StorageKind;
 import io.synod.node.acceptor.storage.AcceptorStore;
 import io.synod.node.acceptor.storage.DurableAcceptorStore;
 import io.synod.node.acceptor.storage.MemoryAcceptorStore;
+import io.synod.node.part.Deployment;
 import io.synod.node.part.NodeCore;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.part.NodeIdentity;
@@ -44,8 +45,9 @@ public record AcceptorPart(AcceptorStore store, CommitTimes commitTimes, Rejoins
     public static AcceptorPart of(NodeCore core, Recovered acceptor, CommitTimes commitTimes) {
         Acceptor role = acceptor.role();
         EventLoop loop = core.loop();
-        OutputSink statusLogger =
-                new AcceptorStatusLogger(core.description().id(), core.statusLog(AcceptorStatusLogger.class));
+        Deployment deployment = core.placement().deployment();
+        OutputSink statusLogger = new AcceptorStatusLogger(core.description().id(), deployment,
+                core.statusLog(AcceptorStatusLogger.class));
         Purges purges = new Purges(role, acceptor.store()::purge, loop, Scheduler.SYSTEM);
         long freeBytesMin = core.description().properties().get(ACCEPTOR_FREE_BYTES_MIN);
         List<DiskWatch> watches = List.of(
@@ -57,8 +59,8 @@ public record AcceptorPart(AcceptorStore store, CommitTimes commitTimes, Rejoins
                         "the acceptor trims what " + QUORUM_TRIM_MIN + " learners hold", acceptor.store()::freeBytes,
                         2 * freeBytesMin, Scheduler.SYSTEM,
                         low -> loop.execute((now, effects) -> role.diskLow(low))));
-        return new AcceptorPart(acceptor.store(), commitTimes, new Rejoins(core, role), new AcceptorProbe(role),
-                OutputSink.toAll(List.of(statusLogger, purges)), purges, watches);
+        return new AcceptorPart(acceptor.store(), commitTimes, new Rejoins(core, role),
+                new AcceptorProbe(role, deployment), OutputSink.toAll(List.of(statusLogger, purges)), purges, watches);
     }
 
     /**

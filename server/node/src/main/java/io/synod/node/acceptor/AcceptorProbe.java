@@ -3,6 +3,7 @@ package io.synod.node.acceptor;
 import io.synod.acceptor.Acceptor;
 import io.synod.acceptor.view.AcceptorView;
 import io.synod.acceptor.view.RejoinView;
+import io.synod.node.part.Deployment;
 import io.synod.node.status.Condition;
 import io.synod.node.status.RoleProbe;
 import io.synod.protocol.RoleType;
@@ -10,7 +11,7 @@ import io.synod.protocol.message.AcceptorBeacon.Status;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the acceptor, and whether it votes. */
-record AcceptorProbe(Acceptor acceptor) implements RoleProbe<AcceptorView> {
+record AcceptorProbe(Acceptor acceptor, Deployment deployment) implements RoleProbe<AcceptorView> {
 
     @Override
     public RoleType role() {
@@ -54,7 +55,7 @@ record AcceptorProbe(Acceptor acceptor) implements RoleProbe<AcceptorView> {
                         + ", which was decided without it";
     }
 
-    private static String words(AcceptorView view) {
-        return AcceptorStatusLogger.words(view.id(), view.status(), reason(view), view.rejoin().remedy());
+    private String words(AcceptorView view) {
+        return AcceptorStatusLogger.words(view.id(), deployment, view.status(), reason(view), view.rejoin().remedy());
     }
 }

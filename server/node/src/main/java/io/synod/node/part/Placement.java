@@ -16,22 +16,28 @@ import java.net.InetSocketAddress;
  * @param host their place in the network inside this process
  * @param hasSockets whether each also has a UDP socket, for the nodes in other processes
  * @param isAlone whether the replica can reach no other replica, neither in this process nor in another
+ * @param deployment how the replica is run
  */
-public record Placement(InProcessHost host, boolean hasSockets, boolean isAlone) {
+public record Placement(InProcessHost host, boolean hasSockets, boolean isAlone, Deployment deployment) {
 
-    /** Returns a place of its own, for a node of a cluster that spans processes. */
+    /** Returns a place of its own, for a service. */
     public static Placement withSockets() {
-        return new Placement(new InProcessHost(), true, false);
+        return new Placement(new InProcessHost(), true, false, Deployment.ofService());
+    }
+
+    /** Returns a place of its own, for an embedded member of a cluster that spans processes. */
+    public static Placement embedded() {
+        return new Placement(new InProcessHost(), true, false, Deployment.EMBEDDED);
     }
 
     /** Returns a place of its own, for a single node without a port. */
     public static Placement alone() {
-        return new Placement(new InProcessHost(), false, true);
+        return new Placement(new InProcessHost(), false, true, Deployment.EMBEDDED);
     }
 
     /** Returns a place in a cluster that is wholly inside this process. */
     public static Placement inProcess(InProcessHost host) {
-        return new Placement(host, false, false);
+        return new Placement(host, false, false, Deployment.EMBEDDED);
     }
 
     /**

@@ -13,6 +13,7 @@ import io.synod.cluster.property.ConfigurationException;
 import io.synod.node.Logged;
 import io.synod.node.LoneNode;
 import io.synod.node.ServerNode;
+import io.synod.node.part.Deployment;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.status.Condition;
 import io.synod.protocol.Ballot;
@@ -97,14 +98,26 @@ class AcceptorPartTests {
 
     @Test
     void anAcceptorThatStaysOutSaysHowItIsBroughtBack() {
-        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "it has lost what it knew", RejoinRemedy.REJOIN))
-                .isEqualTo(
-                        "stays out: it has lost what it knew; ./synod rejoin acceptor 1 (POST /actuator/rejoin)"
-                                + " brings it back");
-        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "EIO", RejoinRemedy.EMPTY_AND_REJOIN))
-                .contains("move the folder 'store'");
-        assertThat(AcceptorStatusLogger.words(1, Status.OUT, "lost", RejoinRemedy.NEW_CLUSTER))
-                .contains("nobody can rejoin");
+        assertThat(advice(Deployment.SERVICE, RejoinRemedy.REJOIN)).isEqualTo("stays out: lost; 'synod rejoin acceptor"
+                + " 1' brings it back if a quorum of the other acceptors have their data, and otherwise only 'synod"
+                + " recover' helps");
+        assertThat(advice(Deployment.SERVICE, RejoinRemedy.EMPTY_AND_REJOIN)).contains("stop it, move the folder");
+        assertThat(advice(Deployment.KUBERNETES, RejoinRemedy.EMPTY_AND_REJOIN)).contains("delete its pod")
+                .doesNotContain("stop it");
+        assertThat(advice(Deployment.SERVICE, RejoinRemedy.NEW_CLUSTER)).contains("nobody can rejoin")
+                .doesNotContain("synod rejoin");
+    }
+
+    @Test
+    void anEmbeddedMemberNamesNoCommandLine() {
+        for (RejoinRemedy remedy : List.of(RejoinRemedy.REJOIN, RejoinRemedy.EMPTY_AND_REJOIN,
+                RejoinRemedy.NEW_CLUSTER)) {
+            assertThat(advice(Deployment.EMBEDDED, remedy)).contains("a recovery by hand").doesNotContain("synod ");
+        }
+    }
+
+    private static String advice(Deployment deployment, RejoinRemedy remedy) {
+        return AcceptorStatusLogger.words(1, deployment, Status.OUT, "lost", remedy);
     }
 
     @Test
@@ -117,7 +130,7 @@ class AcceptorPartTests {
                     0, List.of(), rejoins, 0, null);
             Acceptor acceptor = new Acceptor(settings, recovery, new SplittableRandom(1));
             acceptor.onStart(0, new Effects());
-            AcceptorProbe probe = new AcceptorProbe(acceptor);
+            AcceptorProbe probe = new AcceptorProbe(acceptor, Deployment.SERVICE);
             AcceptorView view = probe.view(0);
             absent.put(view.status(), probe.absence(view) != null);
             acceptor.onStorageFailed("EIO", 0, new Effects());

@@ -111,7 +111,7 @@ class RejoinIT {
 
     private static void awaitOut(ProcessCluster cluster, String service) {
         cluster.awaitAcceptor(service, "OUT");
-        String command = "./synod rejoin acceptor " + service.charAt(service.length() - 1);
+        String command = "synod rejoin acceptor " + service.charAt(service.length() - 1);
         assertThat(cluster.get(service, "/actuator/health").text()).contains("stays out").contains(command);
         cluster.awaitLogged(service, "stays out", command);
     }
