@@ -12,7 +12,7 @@
 
   <artifactId>synod-storage</artifactId>
   <name>Synod storage</name>
-  <description>What the durable stores of roles have in common, on RocksDB</description>
+  <description>What the durable stores of roles have in common</description>
 
   <properties>
     <!-- Applications run this module, on Java 21 or later. -->

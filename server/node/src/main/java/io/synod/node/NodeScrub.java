@@ -5,7 +5,7 @@ import io.synod.node.newlog.NewLogNote;
 import io.synod.node.part.NodeDescription;
 import io.synod.protocol.RoleType;
 import io.synod.runtime.thread.PeriodicTask;
-import io.synod.storage.StartCheck;
+import io.synod.storage.DamagedStoreException;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,7 +49,7 @@ public final class NodeScrub {
             boolean lacksStore =
                     node.syncAgeMillis(RoleType.ACCEPTOR) != null && node.storage().state().directory() == null;
             damage = lacksStore ? "its acceptor runs without its store, and 'synod status' says what to do" : null;
-        } catch (StartCheck.DamageException | StoreUnusableException e) {
+        } catch (DamagedStoreException | StoreUnusableException e) {
             log.error("The next start would meet damage: {}", e.getMessage());
             damage = e.getMessage();
         }

@@ -3,6 +3,7 @@ package io.synod.node;
 import static io.synod.cluster.property.PaxosProperties.ACCEPTOR_CLIENTS_MAX;
 import static io.synod.cluster.property.PaxosProperties.ACCEPTOR_STORAGE;
 import static io.synod.cluster.property.PaxosProperties.HTTP_BUNDLE;
+import static io.synod.cluster.property.PaxosProperties.LEARNER_STORAGE;
 import static io.synod.cluster.property.PaxosProperties.MAILBOX_TASKS_MAX;
 
 import io.synod.cluster.SpokenLevels;
@@ -20,6 +21,7 @@ import io.synod.node.client.RemoteTables;
 import io.synod.node.learner.HoldingSurvey;
 import io.synod.node.learner.LearnerHost;
 import io.synod.node.learner.LearnerPart;
+import io.synod.node.learner.storage.LearnerStart;
 import io.synod.node.newlog.EndedLogNotes;
 import io.synod.node.newlog.NewLogs;
 import io.synod.node.part.ClusterClock;
@@ -112,6 +114,10 @@ public final class ServerNode implements AutoCloseable {
         Consumer<Runnable> closeLater = stores::push;
         // No operator's command reaches a node that is alone, so its application must hear of the damage at once.
         boolean outlivesDamage = description.role() == NodeType.REPLICA && !placement.isAlone();
+        if (description.role() == NodeType.REPLICA
+                && description.properties().get(LEARNER_STORAGE) == StorageKind.DURABLE) {
+            LearnerStart.convert(description.learnerDirectory(), description.cluster().name(), description.id());
+        }
         var acceptor = !description.has(RoleType.ACCEPTOR) ? null
                 : AcceptorPart.recover(description, identity, outlivesDamage, closeLater);
         var proposer = description.has(RoleType.PROPOSER) ? ProposerPart.newRole(description, identity) : null;

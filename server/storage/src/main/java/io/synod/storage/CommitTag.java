@@ -7,12 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Sixteen random bytes by which a store finds its commit numbers in the raw bytes of its files, regardless of the
- * engine's recovery.
- *
- * <p>An engine that replays a log takes the first unreadable record for the end, whether that record is torn or
- * damaged. But a commit begins only when the previous commit is durable. So a commit that is found in the files proves
- * that all earlier commits were synced: if they are not recovered, the store is damaged, not torn.
+ * Sixteen random bytes by which a store tells its own commits from any other bytes in its files.
  *
  * @param high the first half of the tag
  * @param low the second half of the tag
@@ -32,7 +27,7 @@ public record CommitTag(long high, long low) {
         return ByteBuffer.allocate(BYTES).putLong(high).putLong(low).putLong(number).putLong(check(number)).array();
     }
 
-    /** Computes the check that tells a whole mark from a mark that the engine has split with bytes of its own. */
+    /** Computes the check that tells a whole mark from a mark that is split or damaged. */
     private long check(long number) {
         return BitMixer.mix(number ^ BitMixer.mix(low));
     }
@@ -43,22 +38,11 @@ public record CommitTag(long high, long low) {
     }
 
     /** Returns the number of the mark that begins at an offset; -1 if no mark begins there. */
-    long numberAt(byte[] bytes, int at) {
+    public long numberAt(byte[] bytes, int at) {
         if ((long) LONG.get(bytes, at) != high || (long) LONG.get(bytes, at + Long.BYTES) != low) {
             return -1;
         }
         long number = (long) LONG.get(bytes, at + NUMBER_AT);
         return (long) LONG.get(bytes, at + CHECK_AT) == check(number) ? number : -1;
-    }
-
-    /** Returns the offset of the next mark at or after {@code from}; -1 if there is none. */
-    int next(byte[] bytes, int from, int end) {
-        byte first = (byte) (high >>> (Long.SIZE - Byte.SIZE));
-        for (int i = from; i <= end - BYTES; i++) {
-            if (bytes[i] == first && numberAt(bytes, i) >= 0) {
-                return i;
-            }
-        }
-        return -1;
     }
 }

@@ -1,24 +1,15 @@
 package io.synod.storage;
 
 import io.synod.file.StoreFiles;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
-import org.rocksdb.Options;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.SstFileReader;
 
 /**
  * Finds the damage in RocksDB's files that RocksDB overlooks, hangs on, or blames on another file.
@@ -37,22 +28,14 @@ import org.rocksdb.SstFileReader;
  */
 public final class EngineFiles {
 
-    static final int BLOCK_BYTES = 32 << 10;
+    public static final int BLOCK_BYTES = 32 << 10;
     private static final int LENGTH_AT = 4;
     private static final int TYPE_AT = 6;
     private static final int HEADER_BYTES = 7;
     /** A record is whole, or the first, a middle or the last part of a longer record. Unwritten bytes have type 0. */
     private static final int PLAIN_TYPE_MAX = 4;
-    private static final int WHOLE = 1;
-    private static final int FIRST_PART = 2;
-    private static final int MIDDLE_PART = 3;
-    private static final int LAST_PART = 4;
     private static final int MASK_ROTATION = 15;
     private static final int MASK_DELTA = 0xa282ead8;
-    /** The newest files may be deleted already, and a backup may still know their names. */
-    private static final long NUMBERS_SKIPPED = 1_000;
-    private static final Pattern NUMBERED = Pattern.compile("(?:MANIFEST-|OPTIONS-)?(\\d{1,18})(?:\\.sst|\\.log)?");
-    private static final Pattern UNNUMBERED = Pattern.compile("CURRENT|IDENTITY|LOCK|LOG(\\.old\\.\\d+)?");
 
     private EngineFiles() {}
 
@@ -83,7 +66,7 @@ public final class EngineFiles {
     }
 
     /** Returns how many bytes of a MANIFEST come before its first bad record. */
-    static long soundBytes(Path manifest) throws IOException {
+    public static long soundBytes(Path manifest) throws IOException {
         try (InputStream in = Files.newInputStream(manifest)) {
             for (long offset = 0;; offset += BLOCK_BYTES) {
                 ByteBuffer block = ByteBuffer.wrap(in.readNBytes(BLOCK_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
@@ -97,75 +80,6 @@ public final class EngineFiles {
         }
     }
 
-    /** Returns the records of a write-ahead log whose parts all match their checksums. The log must not be reused. */
-    static List<byte[]> soundRecords(Path log) throws IOException {
-        List<byte[]> records = new ArrayList<>();
-        ByteArrayOutputStream record = null;
-        try (InputStream in = Files.newInputStream(log)) {
-            for (byte[] bytes = in.readNBytes(BLOCK_BYTES); bytes.length > 0; bytes = in.readNBytes(BLOCK_BYTES)) {
-                ByteBuffer block = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-                for (int at = 0; at + HEADER_BYTES <= bytes.length; at = endOf(block, at)) {
-                    int type = isSound(block, at) && hasPlainType(block, at) ? bytes[at + TYPE_AT] : 0;
-                    record = type == WHOLE || type == FIRST_PART ? new ByteArrayOutputStream()
-                            : type == 0 ? null : record;
-                    if (record != null) {
-                        record.write(bytes, at + HEADER_BYTES, endOf(block, at) - at - HEADER_BYTES);
-                        if (type == WHOLE || type == LAST_PART) {
-                            records.add(record.toByteArray());
-                            record = null;
-                        }
-                    }
-                }
-            }
-        }
-        return records;
-    }
-
-    /** Returns the number in the name of one of RocksDB's files; 0 if it has none. */
-    public static long numberOf(Path file) {
-        Matcher name = NUMBERED.matcher(String.valueOf(file.getFileName()));
-        return name.matches() ? Long.parseLong(name.group(1)) : 0;
-    }
-
-    /** Deletes RocksDB's files from a directory that others may use too. The deletion is durable on return. */
-    public static void deleteIn(Path directory) throws IOException {
-        for (Path file : files(directory, "")) {
-            if (Files.isRegularFile(file)
-                    && (numberOf(file) > 0 || UNNUMBERED.matcher(String.valueOf(file.getFileName())).matches())) {
-                Files.delete(file);
-            }
-        }
-        StoreFiles.syncDirectory(directory);
-    }
-
-    /** Returns a number that an engine has not given to any file, not even to one that it has deleted again. */
-    public static long unusedNumber(Path directory) throws IOException {
-        return NUMBERS_SKIPPED + files(directory, "").stream().mapToLong(EngineFiles::numberOf).max().orElse(0);
-    }
-
-    /** Appends a record to the bytes of a MANIFEST, in as many parts as its blocks require. */
-    static void appendRecord(ByteArrayOutputStream manifest, byte[] payload) {
-        boolean isFirst = true;
-        for (int at = 0; at < payload.length;) {
-            int room = BLOCK_BYTES - manifest.size() % BLOCK_BYTES;
-            if (room < HEADER_BYTES) {
-                manifest.writeBytes(new byte[room]);
-                continue;
-            }
-            int length = Math.min(room - HEADER_BYTES, payload.length - at);
-            boolean isLast = at + length == payload.length;
-            int type = isFirst ? (isLast ? WHOLE : FIRST_PART) : (isLast ? LAST_PART : MIDDLE_PART);
-            CRC32C crc = new CRC32C();
-            crc.update(type);
-            crc.update(payload, at, length);
-            manifest.writeBytes(ByteBuffer.allocate(HEADER_BYTES).order(ByteOrder.LITTLE_ENDIAN).putInt(masked(crc))
-                    .putShort((short) length).put((byte) type).array());
-            manifest.write(payload, at, length);
-            at += length;
-            isFirst = false;
-        }
-    }
-
     /** Lists the entries of a directory whose names end with a suffix, in the order of their names. */
     public static List<Path> files(Path directory, String suffix) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
@@ -173,7 +87,7 @@ public final class EngineFiles {
         }
     }
 
-    /** Other damage in a write-ahead log is left to {@link CommitMarks}, which knows whether a commit was durable. */
+    /** Other damage in a write-ahead log is left to the caller, which may know whether a commit was durable. */
     private static void requireSoundRecords(Path file, boolean isManifest) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             for (long offset = 0;; offset += BLOCK_BYTES) {
@@ -242,35 +156,5 @@ public final class EngineFiles {
 
     private static int masked(CRC32C crc) {
         return Integer.rotateRight((int) crc.getValue(), MASK_ROTATION) + MASK_DELTA;
-    }
-
-    /**
-     * Returns an SST file that RocksDB cannot open; null if there is none. For some damage in such a file, RocksDB
-     * names only the MANIFEST.
-     */
-    static @Nullable Path unreadableSortedFile(Path directory) throws IOException {
-        return files(directory, ".sst").stream().filter(file -> !isOpenable(file)).findFirst().orElse(null);
-    }
-
-    /** Returns whether RocksDB can open an SST file. Single blocks of the file may still be damaged. */
-    public static boolean isOpenable(Path file) {
-        try (Options usual = new Options(); SstFileReader reader = new SstFileReader(usual)) {
-            reader.open(file.toString());
-            return true;
-        } catch (RocksDBException e) {
-            return false;
-        }
-    }
-
-    /** Returns the last commit in the listed SST files of an engine that nobody uses; -1 if they have none. */
-    static long flushedCommit(Path directory, CommitTag tag) throws IOException {
-        // The parent directory has no write-ahead log, so RocksDB replays nothing.
-        try (Options options = new Options().setWalDir(String.valueOf(directory.getParent()));
-                RocksDB state = RocksDB.openReadOnly(options, directory.toString())) {
-            byte[] mark = state.get(RocksEngine.COMMIT);
-            return mark == null ? -1 : tag.numberOf(mark);
-        } catch (RocksDBException e) {
-            throw RocksEngine.failed("cannot be read", e);
-        }
     }
 }

@@ -23,7 +23,7 @@ import org.rocksdb.RocksDB;
  * loaded, so that a killed process leaves nothing. Windows does not delete a loaded library, so there a later start
  * deletes the folder. Thread-safe.
  */
-final class NativeCode {
+public final class NativeCode {
 
     /** The name of each folder begins with this text. */
     static final String FOLDER = "synod-rocksdb-";
@@ -46,7 +46,7 @@ final class NativeCode {
      *     full
      * @throws StoreUnusableException if the library cannot be loaded, or if its version is too old
      */
-    static void load(@Nullable Path data) throws IOException {
+    public static void load(@Nullable Path data) throws IOException {
         LOADING.lock();
         try {
             if (!isLoaded) {

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  *     log/                    its segments, its snapshots and their state
+ *     log.forming/            that log, while a store of an earlier format is converted
  *     retention               the limits that the learner last ran with
  *     configured              the limits of its configuration that have had their effect
  *     erasures                the record of erasures, once the log has had one
@@ -224,13 +224,9 @@ public final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    public boolean isOfEarlierFormat() throws IOException {
-        return identity.formatsAheadIn(file(IDENTITY)) < 0;
-    }
-
     /** Raises the store's format before this version writes, so that an earlier version refuses the store. */
     public void useFormat() throws IOException {
-        if (isOfEarlierFormat()) {
+        if (identity.formatsAheadIn(file(IDENTITY)) < 0) {
             StoreFiles.write(file(IDENTITY), identity.toLines());
         }
     }
@@ -253,15 +249,6 @@ public final class StoreDirectory implements AutoCloseable {
             throw new StoreUnusableException(property(fresh) + " is '" + path + "', which holds the store of "
                     + identity.owner() + "; this is " + fresh.owner() + ": set another directory. If the store has "
                     + "always been this node's, " + file(IDENTITY) + " is damaged" + wayBack(fresh));
-        }
-        if (!Files.notExists(file("damaged"))) {
-            throw damaged(StoreFiles.read(file("damaged")).strip(), null);
-        }
-        if (!Files.notExists(file("failed"))) {
-            String damage = "the store in " + path + " must not be used any more: "
-                    + StoreFiles.read(file("failed")).strip()
-                    + " (its files may look complete although their data never reached the disk)";
-            throw new StoreUnusableException(damage + wayBack(identity), damage, null);
         }
     }
 
@@ -301,11 +288,6 @@ public final class StoreDirectory implements AutoCloseable {
         return identity;
     }
 
-    /** Returns the directory of the engine's files. */
-    public Path engine() {
-        return file("engine");
-    }
-
     /** Returns the directory of an acceptor's write-ahead log. */
     public Path wal() {
         return file(WAL);
@@ -325,82 +307,9 @@ public final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns the path of a file that the store keeps beside the engine's directory. */
+    /** Returns the path of a file that the store keeps beside its log. */
     public Path file(String name) {
         return path.resolve(BackupLayout.STORE).resolve(name);
-    }
-
-    /**
-     * Finds and records the commit that the engine's files reach, before the engine changes any file. An engine that
-     * cuts its log short would leave no trace by which the next start could notice the loss.
-     *
-     * @param marks the marks in the engine's files
-     * @return a commit before which all commits were durable: the last that was begun, or the next that could have been
-     */
-    public long reached(CommitMarks marks) throws IOException {
-        long now = findReached(marks);
-        if (now > recordedReach()) {
-            StoreFiles.write(file("reached"), List.of(Long.toString(now)));
-        }
-        return now;
-    }
-
-    /** Returns what {@link #reached} does, for an engine whose files nobody changes, and records nothing. */
-    public long findReached(CommitMarks marks) throws IOException {
-        return Math.max(recordedReach(), shownByMarks(marks));
-    }
-
-    private long recordedReach() throws IOException {
-        Path file = file("reached");
-        try {
-            return Files.notExists(file) ? 0 : Long.parseLong(StoreFiles.read(file).strip());
-        } catch (NumberFormatException e) {
-            throw damaged(file + " cannot be read", e);
-        }
-    }
-
-    private long shownByMarks(CommitMarks marks) throws IOException {
-        long synced = SyncedMark.read(file(SyncedMark.FILE), identity.tag());
-        return Math.max(marks.highest(), synced == 0 ? 0 : synced + 1);
-    }
-
-    /**
-     * Refuses a store whose engine recovered fewer commits than were durable. Call it first for an engine that is
-     * open only for reading, because an opening for writes deletes the write-ahead log after its first bad record.
-     *
-     * @param recovered the last commit that the engine has recovered
-     * @param reached the result of {@link #reached}
-     * @param marks the marks in the engine's files before the engine opened them
-     * @throws StoreUnusableException if commits are lost
-     */
-    public void requireAllRecovered(long recovered, long reached, CommitMarks marks) throws IOException {
-        if (recovered + 1 < reached) {
-            String lost = (recovered + 2 == reached
-                    ? "commit " + (recovered + 1) + " was"
-                    : "commits " + (recovered + 1) + " to " + (reached - 1) + " were")
-                    + " durable and cannot be read; the damage is in " + marks.damageAfter(recovered)
-                    // A mark has a check, but the number in this file has none.
-                    + (recovered + 1 < shownByMarks(marks) ? "" : ", or in " + file("reached"));
-            throw damaged(lost, null);
-        }
-    }
-
-    /**
-     * Refuses a store that lacks commits before its last. An unfinished flush leaves several write-ahead logs, and
-     * RocksDB replays the later ones even if an earlier one is gone. The engine must not be open for writes.
-     *
-     * @param recovered the last commit that the engine has recovered
-     * @throws StoreUnusableException if a commit is neither flushed nor in a write-ahead log
-     */
-    public void requireNoGap(long recovered, CommitMarks marks) throws IOException {
-        long[] logged = marks.logged();
-        long flushed = logged.length == 0 ? recovered : EngineFiles.flushedCommit(engine(), identity.tag());
-        for (long commit = flushed + 1; commit < recovered; commit++) {
-            if (Arrays.binarySearch(logged, commit) < 0) {
-                throw damaged("commit " + commit + " was durable and cannot be read, because a write-ahead log (*.log)"
-                        + " in " + engine() + " is missing or cut short", null);
-            }
-        }
     }
 
     /**

@@ -3,16 +3,16 @@ package io.synod.node.oldstore;
 import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.logging.Logger;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptedEntry;
-import io.synod.storage.CommitMarks;
-import io.synod.storage.RocksEngine;
 import io.synod.storage.StoreDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -24,36 +24,39 @@ import org.rocksdb.RocksIterator;
 public final class OldAcceptorStore implements OldVotes {
 
     private static final Logger log = Logger.of(OldAcceptorStore.class);
-    private static final byte[] ACCEPTED = {'a', 'c', 'c', 'e', 'p', 't', 'e', 'd'};
     private static final int STEP_BYTES = 1 << 20;
 
-    private final RocksEngine engine;
+    private final OldEngine engine;
     private final AcceptorRecovery state;
     private final boolean keepsBatches;
     private long bytes;
 
-    private OldAcceptorStore(RocksEngine engine, AcceptorRecovery state, boolean keepsBatches) {
+    private OldAcceptorStore(OldEngine engine, AcceptorRecovery state, boolean keepsBatches) {
         this.engine = engine;
         this.state = state;
         this.keepsBatches = keepsBatches;
     }
 
     /**
-     * Opens a store, and checks all of it.
+     * Opens a store, and checks all of it. A note of a failed commit is no obstacle: that commit was never reported,
+     * and the conversion writes whatever RocksDB shows of it anew, before the acceptor reports it.
      *
      * @param renewed the storage id for a store that was left in the middle of a rejoin
      * @throws io.synod.storage.StoreUnusableException if the store has lost a commit, or cannot be read
      */
     public static OldVotes open(StoreDirectory directory, StorageId renewed) throws IOException {
         directory.loadNativeCode();
-        RocksEngine engine = null;
+        OldFiles files = new OldFiles(directory.file(""));
+        OldEngine engine = null;
         try {
-            CommitMarks marks = CommitMarks.below(directory.engine(), directory.identity().tag());
-            engine = RocksEngine.openToRead(directory.engine(), directory.identity(), ACCEPTED);
-            StateRecords records = readState(engine);
-            directory.requireAllRecovered(records.commit(), directory.findReached(marks), marks);
-            directory.requireNoGap(records.commit(), marks);
-            OldAcceptorStore store = records.isInEarlierRejoin() ? rejoining(engine, renewed)
+            files.requireNoNoteOfDamage();
+            engine = OldEngine.open(files.engine(), directory.identity(), List.of("accepted"));
+            StateRecords records = new StateRecords();
+            for (Map.Entry<Bytes, Bytes> record : engine.state().entrySet()) {
+                records.add(record.getKey().toByteArray(), record.getValue().toByteArray());
+            }
+            engine.requireAllCommits();
+            OldAcceptorStore store = records.isInEarlierRejoin() ? rejoining(files, engine, renewed)
                     : new OldAcceptorStore(engine, records.recovery(directory.identity().storageId()), true);
             store.checkBatches();
             engine = null;
@@ -68,25 +71,12 @@ public final class OldAcceptorStore implements OldVotes {
     }
 
     /** The other acceptors see the same store lost once more, which their quorums tolerate. */
-    private static OldAcceptorStore rejoining(RocksEngine engine, StorageId renewed) {
+    private static OldAcceptorStore rejoining(OldFiles files, OldEngine engine, StorageId renewed) {
         log.info("An earlier version left {} in the middle of a rejoin: the store rejoins anew, as {}",
-                engine.directory(), renewed);
+                files.engine(), renewed);
         return new OldAcceptorStore(engine,
                 new AcceptorRecovery(renewed, List.of(), LogId.UNKNOWN, Ballot.NONE, 0, List.of(), true, 0, null),
                 false);
-    }
-
-    private static StateRecords readState(RocksEngine engine) throws IOException {
-        StateRecords records = new StateRecords(engine.identity().tag());
-        try (RocksIterator iterator = engine.db().newIterator(engine.family(0))) {
-            for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
-                records.add(iterator.key(), iterator.value());
-            }
-            iterator.status();
-        } catch (RocksDBException e) {
-            throw RocksEngine.failed("cannot be read", e);
-        }
-        return records;
     }
 
     private void checkBatches() throws IOException {
@@ -126,7 +116,7 @@ public final class OldAcceptorStore implements OldVotes {
             }
             iterator.status();
         } catch (RocksDBException e) {
-            throw RocksEngine.failed("cannot be read", e);
+            throw OldEngine.failed("cannot be read", e);
         }
         return batches;
     }

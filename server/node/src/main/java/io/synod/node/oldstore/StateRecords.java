@@ -8,9 +8,6 @@ import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.MembershipBytes;
 import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.message.AcceptedEntry;
-import io.synod.storage.CommitTag;
-import io.synod.storage.RocksEngine;
-import io.synod.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -26,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * <table>
  * <caption>Records</caption>
  * <tr><th>key</th><th>value</th></tr>
- * <tr><td>{@code identity}</td><td>{@link StoreIdentity} as text</td></tr>
- * <tr><td>{@code commit}</td><td>tag and number of the last commit ({@link CommitTag#mark})</td></tr>
  * <tr><td>{@code promised}</td><td>the highest ballot promised or accepted at: round 8, proposer 4, incarnation
  *     8</td></tr>
  * <tr><td>{@code log}</td><td>the log that was formed or joined, 8</td></tr>
@@ -55,9 +50,7 @@ final class StateRecords {
     private static final byte[] ADMITTED = name("admitted");
     private static final byte[] NOTED = name("noted/");
 
-    private final CommitTag tag;
     private final List<StorageId> noted = new ArrayList<>();
-    private long commit = -1;
     private Ballot promised = Ballot.NONE;
     private LogId logId = LogId.UNKNOWN;
     private long trimPoint;
@@ -65,10 +58,6 @@ final class StateRecords {
     private @Nullable Memberships memberships;
     private StorageId renewed = StorageId.UNKNOWN;
     private boolean admitted;
-
-    StateRecords(CommitTag tag) {
-        this.tag = tag;
-    }
 
     private static byte[] name(String name) {
         return name.getBytes(StandardCharsets.US_ASCII);
@@ -78,11 +67,7 @@ final class StateRecords {
     void add(byte[] key, byte[] value) throws IOException {
         ByteBuffer buffer = ByteBuffer.wrap(value);
         try {
-            if (Arrays.equals(key, RocksEngine.IDENTITY)) {
-                return;
-            } else if (Arrays.equals(key, RocksEngine.COMMIT)) {
-                commit = tag.numberOf(value);
-            } else if (Arrays.equals(key, PROMISED)) {
+            if (Arrays.equals(key, PROMISED)) {
                 promised = readBallot(buffer);
             } else if (Arrays.equals(key, LOG)) {
                 logId = new LogId(buffer.getLong());
@@ -129,14 +114,6 @@ final class StateRecords {
 
     private static Ballot readBallot(ByteBuffer buffer) {
         return new Ballot(buffer.getLong(), buffer.getInt(), buffer.getLong());
-    }
-
-    /** Returns the number of the last commit. */
-    long commit() throws IOException {
-        if (commit < 0) {
-            throw new IOException("it does not say which commit was the last");
-        }
-        return commit;
     }
 
     /** Returns the state that was read, without the accepted batches. */

@@ -10,7 +10,6 @@ import io.synod.protocol.membership.Member;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.MembershipBytes;
 import io.synod.protocol.membership.Memberships;
-import io.synod.storage.CommitTag;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -31,7 +30,7 @@ class StateRecordsTests {
                 new Membership(number, Levels.OLDEST, false, Quorums.majority(1), 1, one, others, others),
                 100L * (number - 1),
                 new Membership(number - 1, Levels.OLDEST, false, Quorums.majority(1), 1, one, others, others), 1);
-        StateRecords records = new StateRecords(new CommitTag(1, 2));
+        StateRecords records = new StateRecords();
         records.add(StateRecords.RENEWED, ByteBuffer.allocate(16).putLong(2).putLong(6).array());
         records.add(StateRecords.LOG, ByteBuffer.allocate(8).putLong(77).array());
         records.add(StateRecords.TRIM, ByteBuffer.allocate(8).putLong(trimPoint).array());

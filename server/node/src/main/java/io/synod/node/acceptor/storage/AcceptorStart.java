@@ -6,14 +6,13 @@ import io.synod.logging.ProgressLog;
 import io.synod.node.acceptor.wal.DamagedLogException;
 import io.synod.node.acceptor.wal.SegmentSizes;
 import io.synod.node.acceptor.wal.WriteAheadLog;
+import io.synod.node.oldstore.OldFiles;
 import io.synod.node.oldstore.OldVotes;
 import io.synod.protocol.message.AcceptedEntry;
-import io.synod.storage.EngineFiles;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -41,7 +40,7 @@ public record AcceptorStart(StoreDirectory directory, SegmentSizes sizes, Openin
         try {
             if (!StoreFiles.exists(directory.wal())) {
                 convert(freeBytes);
-            } else if (directory.isOfEarlierFormat() && StoreFiles.exists(directory.engine())) {
+            } else if (oldFiles().isNamedByIdentity() && oldFiles().exist()) {
                 throw directory.damaged("it has both " + directory.wal() + " and the files of an earlier format, and"
                         + " either may lack votes", null);
             }
@@ -57,16 +56,14 @@ public record AcceptorStart(StoreDirectory directory, SegmentSizes sizes, Openin
         }
     }
 
+    private OldFiles oldFiles() {
+        return new OldFiles(directory.file(""));
+    }
+
     private WriteAheadLog openAndDeleteOld() throws IOException {
         WriteAheadLog opened = WriteAheadLog.open(directory.wal(), directory.identity(), sizes);
         try {
-            if (Files.isSymbolicLink(directory.engine()) && Files.exists(directory.engine())) {
-                // An erasure would miss the batches behind the link.
-                EngineFiles.deleteIn(directory.engine());
-            }
-            for (Path file : List.of(directory.engine(), directory.file("synced"), directory.file("reached"))) {
-                StoreFiles.deleteTree(file);
-            }
+            oldFiles().delete();
             return opened;
         } catch (IOException e) {
             opened.close();
@@ -75,8 +72,8 @@ public record AcceptorStart(StoreDirectory directory, SegmentSizes sizes, Openin
     }
 
     private void convert(long freeBytes) throws IOException {
-        if (!StoreFiles.exists(directory.engine())) {
-            throw directory.damaged((directory.isOfEarlierFormat() ? directory.engine() : directory.wal())
+        if (!oldFiles().exist()) {
+            throw directory.damaged((oldFiles().isNamedByIdentity() ? oldFiles().engine() : directory.wal())
                     + " is missing", null);
         }
         Path forming = directory.file("wal.forming");
@@ -84,7 +81,7 @@ public record AcceptorStart(StoreDirectory directory, SegmentSizes sizes, Openin
         StoreFiles.deleteTree(forming);
         try (OldVotes votes = old.open()) {
             requireRoom(votes.bytes(), freeBytes + leftBytes);
-            log.info("{} is converted to a write-ahead log: {} bytes", directory.engine(), votes.bytes());
+            log.info("{} is converted to a write-ahead log: {} bytes", oldFiles().engine(), votes.bytes());
             String identity = StoreFiles.read(directory.file(StoreDirectory.IDENTITY));
             try {
                 // An earlier version must not run beside a copy, which its erasures would miss.
@@ -95,7 +92,7 @@ public record AcceptorStart(StoreDirectory directory, SegmentSizes sizes, Openin
             } catch (IOException e) {
                 StoreFiles.deleteTree(forming);
                 StoreFiles.write(directory.file(StoreDirectory.IDENTITY), identity.getBytes(StandardCharsets.UTF_8));
-                throw new StoreUnusableException(directory.engine() + " cannot be converted, and is unchanged: " + e,
+                throw new StoreUnusableException(oldFiles().engine() + " cannot be converted, and is unchanged: " + e,
                         e);
             }
         }
@@ -106,7 +103,7 @@ public record AcceptorStart(StoreDirectory directory, SegmentSizes sizes, Openin
     private void requireRoom(long bytes, long freeBytes) {
         long needed = bytes + bytes / 2 + 2L * Math.clamp(2 * bytes, sizes.first(), sizes.largest());
         if (freeBytes < needed) {
-            throw new StoreUnusableException(directory.engine() + " must be converted, which needs " + needed
+            throw new StoreUnusableException(oldFiles().engine() + " must be converted, which needs " + needed
                     + " free bytes, and its disk has " + freeBytes + ": make room, and start again. The store is"
                     + " unchanged");
         }
@@ -157,7 +154,7 @@ public record AcceptorStart(StoreDirectory directory, SegmentSizes sizes, Openin
             action.take(part);
             batches += part.size();
             bytes += part.stream().mapToLong(batch -> batch.value().length()).sum();
-            progress.report("The conversion of {} has {} {} of {} bytes", directory.engine(), done, bytes,
+            progress.report("The conversion of {} has {} {} of {} bytes", oldFiles().engine(), done, bytes,
                     votes.bytes());
         }
         return batches;

@@ -29,7 +29,7 @@ public interface AcceptorStore extends StorageEngine, AutoCloseable {
     /**
      * Reads all files that the next start needs, and replaces those whose damage is in dead bytes. Commits go on.
      *
-     * @throws io.synod.storage.StartCheck.DamageException if a file stays damaged
+     * @throws io.synod.storage.DamagedStoreException if a file stays damaged
      */
     default void scrub() throws IOException, InterruptedException {}
 

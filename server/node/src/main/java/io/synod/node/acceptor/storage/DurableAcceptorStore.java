@@ -14,7 +14,7 @@ import io.synod.protocol.StorageId;
 import io.synod.role.Write;
 import io.synod.runtime.storage.CommitReports;
 import io.synod.runtime.storage.StorageState;
-import io.synod.storage.StartCheck;
+import io.synod.storage.DamagedStoreException;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreOpening;
@@ -245,7 +245,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
                 }
             }
         } catch (DamagedLogException e) {
-            throw new StartCheck.DamageException(fresh, String.valueOf(e.getMessage()));
+            throw new DamagedStoreException(fresh, String.valueOf(e.getMessage()));
         } finally {
             purging.unlock();
         }

@@ -6,10 +6,8 @@ import io.synod.learner.output.ValueRun;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
-import io.synod.retention.Retention.Mark;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,30 +17,14 @@ import java.util.stream.Stream;
  *
  * <table>
  * <caption>Records</caption>
- * <tr><th>key</th><th>value</th></tr>
- * <tr><td>{@code identity}, {@code commit}</td><td>see {@link io.synod.storage.RocksEngine}</td></tr>
- * <tr><td>{@code first}</td><td>the first instance that is kept, 8</td></tr>
- * <tr><td>{@code sorted}</td><td>an instance that the log has reached, 8. Releases up to 0.5.0 may leave it behind
- *     the last one</td></tr>
- * <tr><td>{@code log}</td><td>the log, 8</td></tr>
- * <tr><td>{@code mark/} and an instance, 8</td><td>time in milliseconds since 1970, 8; bytes handed over up to it,
- *     8</td></tr>
- * <tr><td>{@code erasure/} and an instance, 8</td><td>the batch of an erasure that is not purged yet; empty if the
- *     store skipped to a peer's snapshot at that instance</td></tr>
- * <tr><td>(of the family {@code log}) instance, 8</td><td>how many runs, 4; each: session 12, first number 8, count 4,
- *     first index 4, bytes 4, offset in the batch 4, or -1 and the bytes; then the batch. An empty record stands
- *     for a hole that the log ends with, or once ended with</td></tr>
- * <tr><td>(of the family {@code snapshots}) instance, 8</td><td>log 8, state</td></tr>
+ * <tr><th>of</th><th>record</th></tr>
+ * <tr><td>an instance</td><td>how many runs, 4; each: session 12, first number 8, count 4, first index 4, bytes 4,
+ *     offset in the batch 4, or -1 and the bytes; then the batch</td></tr>
+ * <tr><td>a snapshot</td><td>log 8, state</td></tr>
  * </table>
  */
 public final class LogRecords {
 
-    public static final byte[] FIRST = "first".getBytes(StandardCharsets.US_ASCII);
-    public static final byte[] SORTED = "sorted".getBytes(StandardCharsets.US_ASCII);
-    public static final byte[] LOG = "log".getBytes(StandardCharsets.US_ASCII);
-
-    private static final byte[] MARK = "mark/".getBytes(StandardCharsets.US_ASCII);
-    private static final byte[] ERASURE = "erasure/".getBytes(StandardCharsets.US_ASCII);
     private static final int RUN_BYTES = 2 * Long.BYTES + 5 * Integer.BYTES;
     private static final int INLINE = -1;
 
@@ -54,44 +36,6 @@ public final class LogRecords {
 
     public static long number(byte[] bytes) {
         return ByteBuffer.wrap(bytes).getLong();
-    }
-
-    public static byte[] markKey(long instance) {
-        return key(MARK, instance);
-    }
-
-    /** Returns the instance in a mark's key; -1 if the key belongs to no mark. */
-    public static long markOf(byte[] key) {
-        return instanceOf(MARK, key);
-    }
-
-    public static byte[] erasureKey(long instance) {
-        return key(ERASURE, instance);
-    }
-
-    /** Returns the instance in the key of an erasure's note; -1 if the key belongs to no such note. */
-    public static long erasureOf(byte[] key) {
-        return instanceOf(ERASURE, key);
-    }
-
-    private static byte[] key(byte[] prefix, long instance) {
-        return ByteBuffer.allocate(prefix.length + Long.BYTES).put(prefix).putLong(instance).array();
-    }
-
-    private static long instanceOf(byte[] prefix, byte[] key) {
-        ByteBuffer buffer = ByteBuffer.wrap(key);
-        boolean matches = key.length == prefix.length + Long.BYTES
-                && buffer.slice(0, prefix.length).equals(ByteBuffer.wrap(prefix));
-        return matches ? buffer.getLong(prefix.length) : -1;
-    }
-
-    public static byte[] mark(Mark mark) {
-        return ByteBuffer.allocate(2 * Long.BYTES).putLong(mark.timeMillis()).putLong(mark.bytes()).array();
-    }
-
-    public static Mark mark(byte[] bytes) {
-        ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        return new Mark(buffer.getLong(), buffer.getLong());
     }
 
     /** Returns how many bytes the record of an instance has. */

@@ -19,6 +19,7 @@ import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.membership.Continuation;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
+import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.file.Path;
@@ -160,11 +161,22 @@ public final class CopyCheck {
     }
 
     /**
-     * Gives a copy to another learner. A failure may leave the copy unusable, so nobody may rely on it yet.
+     * Gives a copy to another learner, in the present format. A failure may leave the copy unusable, so nobody may
+     * rely on it yet.
      *
      * @param storageId names the learner's new store
      */
     public static void handOver(Path directory, int id, StorageId storageId) throws IOException {
+        Path store = directory.resolve(BackupLayout.STORE);
+        if (Conversion.isDue(store)) {
+            // The conversion would note a damaged record as a hole, which a later check then allows.
+            var unused = read(directory);
+            try {
+                Conversion.of(store).run(StoreDirectory.freeBytes(store));
+            } catch (StoreUnusableException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
         Path file = directory.resolve(BackupLayout.IDENTITY);
         StoreIdentity former = StoreIdentity.read(file);
         StoreIdentity identity = new StoreIdentity(former.cluster(), former.role(), id, storageId, former.tag());

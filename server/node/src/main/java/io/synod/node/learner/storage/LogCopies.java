@@ -13,6 +13,6 @@ final class LogCopies {
 
     /** @param store the folder {@code store} of a backup, of a remnant or of a learner's data directory */
     static LogCopy open(Path store) throws IOException {
-        return SegmentedCopy.open(store.resolve(StoreDirectory.LOG));
+        return Conversion.isDue(store) ? OldCopy.open(store) : SegmentedCopy.open(store.resolve(StoreDirectory.LOG));
     }
 }

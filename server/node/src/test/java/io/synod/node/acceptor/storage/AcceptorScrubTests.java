@@ -8,7 +8,7 @@ import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.acceptor.state.UnreadableBatchException;
 import io.synod.node.BitFlips;
 import io.synod.node.Logged;
-import io.synod.storage.StartCheck;
+import io.synod.storage.DamagedStoreException;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -97,7 +97,7 @@ class AcceptorScrubTests {
         Path damaged = StoreBench.flipMarker(directory, "<live>");
 
         for (int scrub = 0; scrub < 2; scrub++) {
-            assertThatThrownBy(bench::scrub).isInstanceOf(StartCheck.DamageException.class)
+            assertThatThrownBy(bench::scrub).isInstanceOf(DamagedStoreException.class)
                     .hasMessageContainingAll(damaged + " has lost the batch of instance 3", "rejoin acceptor 0");
         }
         assertThatThrownBy(() -> bench.stored.read(3, 1)).isInstanceOf(UnreadableBatchException.class)

@@ -216,14 +216,22 @@ class ConversionTests {
         assertThat(StoreBench.checksums(directory)).isEqualTo(before);
     }
 
-    /** RocksDB may show bytes of the failed commit that the disk lacks, and a copy would hide that doubt. */
+    /** A quota fails the commits of all acceptors at once, and release 0.7.0 never opens such a store again. */
     @Test
-    void aStoreWhoseCommitHadFailedStaysRefused() throws IOException {
+    void aStoreWhoseCommitHadFailedIsConverted() throws IOException {
         Path directory = OldStores.unpack("killed", temporary);
-        Files.writeString(directory.resolve("store/failed"), "a commit failed: EIO\n");
+        Files.writeString(directory.resolve("store/failed"), "a commit failed: Disk quota exceeded\n");
+
+        requireConverted(directory, StoreBench.after(OldStores.small()));
+    }
+
+    @Test
+    void aStoreThatWasNotedAsDamagedStaysRefused() throws IOException {
+        Path directory = OldStores.unpack("killed", temporary);
+        Files.writeString(directory.resolve("store/damaged"), "the MANIFEST is lost\n");
 
         assertThatThrownBy(() -> StoreBench.open(directory)).isInstanceOf(StoreUnusableException.class)
-                .hasMessageContaining("must not be used any more: a commit failed: EIO");
+                .hasMessageContainingAll("is damaged", "the MANIFEST is lost");
     }
 
     @Test

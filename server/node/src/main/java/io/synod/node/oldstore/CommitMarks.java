@@ -1,5 +1,7 @@
-package io.synod.storage;
+package io.synod.node.oldstore;
 
+import io.synod.storage.CommitTag;
+import io.synod.storage.EngineFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileVisitOption;
@@ -11,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Locates the commit marks ({@link CommitTag}) in a store's files, before the engine changes any file. */
-public final class CommitMarks {
+/** Locates the commit marks ({@link CommitTag}) in a store's files. */
+final class CommitMarks {
 
     /** The sizes of the header that begins a block: in an SST file, in a write-ahead log, and in a reused one. */
     private static final List<Integer> HEADER_BYTES = List.of(0, 7, 11);
@@ -34,7 +36,7 @@ public final class CommitMarks {
      * Reads the files below a directory that may hold marks: the engine's write-ahead log, and the small SST files,
      * which hold the state records.
      */
-    public static CommitMarks below(Path directory, CommitTag tag) throws IOException {
+    static CommitMarks below(Path directory, CommitTag tag) throws IOException {
         List<Path> paths;
         try (Stream<Path> found =
                 Files.find(directory, Integer.MAX_VALUE, CommitMarks::mayHoldMarks, FileVisitOption.FOLLOW_LINKS)) {
@@ -46,7 +48,7 @@ public final class CommitMarks {
             try (InputStream in = Files.newInputStream(path)) {
                 marks.files.add(read(path, in, block, tag));
             } catch (NoSuchFileException ignored) {
-                // Only the engine writes here, and it is not open yet, so no file may vanish.
+                // Nobody writes here, so no file may vanish.
                 throw new IOException(path + " vanished while it was looked at");
             }
         }
@@ -75,8 +77,11 @@ public final class CommitMarks {
     }
 
     private static void addAll(List<Mark> found, CommitTag tag, byte[] bytes, int end, long offset) {
-        for (int i = tag.next(bytes, 0, end); i >= 0; i = tag.next(bytes, i + 1, end)) {
-            found.add(new Mark(tag.numberAt(bytes, i), offset + i));
+        byte first = (byte) (tag.high() >>> (Long.SIZE - Byte.SIZE));
+        for (int i = 0; i <= end - CommitTag.BYTES; i++) {
+            if (bytes[i] == first && tag.numberAt(bytes, i) >= 0) {
+                found.add(new Mark(tag.numberAt(bytes, i), offset + i));
+            }
         }
     }
 
@@ -87,7 +92,7 @@ public final class CommitMarks {
     }
 
     /** Returns the highest commit number; 0 if there is no mark. */
-    public long highest() {
+    long highest() {
         return files.stream().flatMap(inFile -> inFile.marks.stream()).mapToLong(Mark::commit).max().orElse(0);
     }
 
@@ -97,7 +102,7 @@ public final class CommitMarks {
      *
      * @param lastRead the last commit that the engine read; a higher commit is marked somewhere
      */
-    public String damageAfter(long lastRead) {
+    String damageAfter(long lastRead) {
         String behind = "";
         for (InFile inFile : files) {
             long before = 0;

@@ -1,7 +1,10 @@
-package io.synod.storage;
+package io.synod.node.oldstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.storage.CommitTag;
+import io.synod.storage.EngineFiles;
+import io.synod.storage.NativeCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -112,7 +115,7 @@ class CommitMarksTests {
             for (int commit = 1; commit <= commits; commit++) {
                 long before = Files.size(log);
                 batch.clear();
-                batch.put(RocksEngine.COMMIT, TAG.mark(commit));
+                batch.put(OldEngine.COMMIT.toByteArray(), TAG.mark(commit));
                 batch.put(new byte[1], new byte[padding]);
                 db.write(unsynced, batch);
                 // Each commit is to begin one byte nearer to the end of a block than the commit before.
