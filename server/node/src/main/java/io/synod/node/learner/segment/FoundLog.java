@@ -3,7 +3,6 @@ package io.synod.node.learner.segment;
 import io.synod.storage.CommitTag;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +28,12 @@ record FoundLog(StoreState state, Segments segments, long marked, long last, @Nu
         }
         try {
             Segment newest = segments.at(Long.MAX_VALUE);
-            SegmentScan end = newest == null ? null : newest.scan();
-            boolean mayExtend = newest != null && end != null && mayGrow(newest, state);
-            return new FoundLog(state, segments, marked,
-                    mayExtend ? lastIn(Objects.requireNonNull(end), Math.max(marked, newest.first() - 1)) : marked, end);
+            if (newest == null) {
+                return new FoundLog(state, segments, marked, marked, null);
+            }
+            SegmentScan end = newest.scan();
+            long last = mayGrow(newest, state) ? lastIn(end, Math.max(marked, newest.first() - 1)) : marked;
+            return new FoundLog(state, segments, marked, last, end);
         } catch (IOException e) {
             segments.close();
             throw e;

@@ -46,7 +46,7 @@ public interface LogReader extends AutoCloseable {
     /**
      * Returns the record of an instance, or an empty array if there is none. A cut instance may still have a record.
      *
-     * @throws ResourceExhaustedException if the host keeps the file from being read, which says nothing about the record
+     * @throws ResourceExhaustedException if the host keeps the file from being read, which is no damage
      * @throws IOException if the record is damaged, or its file is missing
      */
     byte[] read(long instance) throws IOException;

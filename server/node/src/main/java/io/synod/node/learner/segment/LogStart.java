@@ -33,7 +33,7 @@ final class LogStart {
         LogFiles files = new LogFiles(found, stateFiles, owner, segmentBytes,
                 Math.max(serial, state.highest) + SERIALS_SKIPPED);
         try {
-            // After a failed sync, the system may show names and bytes that the disk lacks. All of those are written anew.
+            // After a failed sync, the system may show names and bytes that the disk lacks. They are written anew.
             StoreFiles.syncDirectory(directory);
             settleEnd(found, files);
             files.publish();

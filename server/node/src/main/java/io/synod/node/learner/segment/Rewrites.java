@@ -17,8 +17,8 @@ import java.util.NavigableMap;
 import java.util.Objects;
 
 /**
- * The one way to change the past: write a new segment, sync it, give it its name, and delete the old one (rule G5). Only
- * the holder of the log's lock uses it.
+ * The one way to change the past: write a new segment, sync it, give it its name, and delete the old one (rule G5).
+ * Only the holder of the log's lock uses it.
  */
 record Rewrites(LogFiles files) {
 

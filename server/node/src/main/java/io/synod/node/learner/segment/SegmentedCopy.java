@@ -49,7 +49,7 @@ public final class SegmentedCopy implements LogCopy {
         throw new IOException("no file in " + directory + " says whose it is");
     }
 
-    /** Returns the log of the newest segment among files in the order of their serial numbers, or else of a snapshot. */
+    /** Returns the log of the newest segment among files sorted by serial number, or else that of a snapshot. */
     static LogId newestLog(List<SegmentName> names) {
         return Stream.concat(names.reversed().stream().filter(name -> !name.isSnapshot()), names.reversed().stream())
                 .map(SegmentName::log).findFirst().orElse(LogId.UNKNOWN);

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a learner's log in segments. Commits and the rewrites of single segments take turns, and reads take no lock. */
+/** Keeps a learner's log in segments. Commits and rewrites of single segments take turns, and reads take no lock. */
 public final class SegmentedLog implements LogTable {
 
     /** A segment is full at this size. An erasure rewrites whole segments, and retention frees only whole ones. */

@@ -83,7 +83,7 @@ final class StateFiles {
 
     private static int checksum(ByteBuffer file, int length) {
         CRC32C crc = new CRC32C();
-        crc.update(file.array(), Integer.BYTES, Integer.BYTES + length);
+        crc.update(file.slice(Integer.BYTES, Integer.BYTES + length));
         return (int) crc.getValue();
     }
 
@@ -141,8 +141,8 @@ final class StateFiles {
     }
 
     /**
-     * Notes that the log has become durable up to an instance since a state. The mark is not synced, so it costs next to
-     * nothing, and survives a power cut once the system has written it back.
+     * Notes that the log has become durable up to an instance since a state. The mark is not synced, so it costs next
+     * to nothing, and survives a power cut once the system has written it back.
      */
     void mark(StoreState state, long last) {
         try (FileChannel file = FileChannel.open(mark, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
@@ -158,7 +158,8 @@ final class StateFiles {
         try {
             ByteBuffer in = ByteBuffer.wrap(Arrays.copyOf(Files.readAllBytes(mark), MARK_BYTES));
             long last = in.getLong(Long.BYTES);
-            return in.getLong(0) == state.number && in.getLong(2 * Long.BYTES) == check(state, last) ? last : state.last;
+            boolean isOfState = in.getLong(0) == state.number && in.getLong(2 * Long.BYTES) == check(state, last);
+            return isOfState ? last : state.last;
         } catch (AccessDeniedException e) {
             throw e;
         } catch (IOException missingOrUnreadable) {
