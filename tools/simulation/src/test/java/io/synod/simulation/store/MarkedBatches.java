@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Batches of which any 16 bytes in a file tell the batch. */
-final class MarkedBatches {
+public final class MarkedBatches {
 
     private static final int MAGIC = 0xB47C4ED5;
 
     private MarkedBatches() {}
 
-    static Bytes of(int id, int length) {
+    public static Bytes of(int id, int length) {
         ByteBuffer batch = ByteBuffer.allocate(length);
         while (batch.remaining() >= Long.BYTES) {
             batch.putInt(MAGIC).putInt(id);
@@ -26,12 +26,12 @@ final class MarkedBatches {
     }
 
     /** Returns the id of a batch; 0 for one without a mark. */
-    static int idOf(Bytes batch) {
+    public static int idOf(Bytes batch) {
         return batch.length() >= Long.BYTES && batch.intAt(0) == MAGIC ? batch.intAt(Integer.BYTES) : 0;
     }
 
     /** Returns the ids of the batches that have left bytes in a tree of files. */
-    static Set<Integer> below(Path top) throws IOException {
+    public static Set<Integer> below(Path top) throws IOException {
         Set<Integer> ids = new TreeSet<>();
         for (Path file : StoreFiles.tree(top)) {
             ByteBuffer bytes = ByteBuffer.wrap(Files.isDirectory(file) ? new byte[0] : CheckedAcceptorStore.read(file));

@@ -86,11 +86,20 @@ final class LogFiles {
         }
     }
 
+    private long growing() {
+        return tail == null ? 0 : tail.segment.name().serial();
+    }
+
+    /** Returns whether the state that was written last has the present end and the present segments. */
+    boolean isPublished() {
+        return state.last == last && state.highest == serial && state.growing == growing();
+    }
+
     /** Returns a state with the present end, and with all segments but some. */
     StoreState completed(StoreState next, long through, Collection<Segment> dropped) {
         next.last = through;
         next.highest = serial;
-        next.growing = tail == null ? 0 : tail.segment.name().serial();
+        next.growing = growing();
         next.use(segments.all().stream().filter(one -> !dropped.contains(one)).map(Segment::name).toList());
         return next;
     }

@@ -25,16 +25,19 @@ final class LogStart {
             // A wrong owner would otherwise show only when somebody reads the file.
             directory.getFileSystem().provider().checkAccess(name.in(directory), AccessMode.READ);
         }
-        long serial = names.stream().mapToLong(SegmentName::serial).max().orElse(0);
         StateFiles stateFiles = new StateFiles(directory);
-        StoreState state = stateFiles.read();
-        state = state != null ? state : emptyState(directory, identity, names, serial);
+        StoreState stored = stateFiles.read();
+        StoreState state = stored != null ? stored : emptyState(directory, identity, names);
         FoundLog found = FoundLog.in(directory, state, stateFiles.marked(state));
-        LogFiles files = new LogFiles(found, stateFiles, owner, segmentBytes,
-                Math.max(serial, state.highest) + SERIALS_SKIPPED);
+        long serial = found.segments().all().stream().mapToLong(segment -> segment.name().serial())
+                .reduce(state.highest, Math::max);
+        LogFiles files = new LogFiles(found, stateFiles, owner, segmentBytes, serial + SERIALS_SKIPPED);
         try {
             // After a failed sync, the system may show names and bytes that the disk lacks. They are written anew.
             StoreFiles.syncDirectory(directory);
+            if (stored != null) {
+                stateFiles.writeNewestAnew();
+            }
             settleEnd(found, files);
             files.publish();
             files.strays.sortOut(files.state, files.last);
@@ -47,9 +50,10 @@ final class LogStart {
     }
 
     /** Without a state nobody knows which erasures the files lack. So all of them become remnants of an empty log. */
-    private static StoreState emptyState(Path directory, StoreIdentity identity, List<SegmentName> names, long serial) {
+    private static StoreState emptyState(Path directory, StoreIdentity identity, List<SegmentName> names) {
         logger.error("Both copies of the state in {} are damaged or missing. The learner takes its log again, from the"
                 + " other files there and from the other members", directory);
+        long serial = names.stream().mapToLong(SegmentName::serial).max().orElse(0);
         StoreState state = new StoreState(identity);
         state.number = serial + SERIALS_SKIPPED;
         state.highest = serial;
@@ -65,9 +69,12 @@ final class LogStart {
         }
         long last = scan.places().last();
         boolean isTorn = last > found.last() || last < newest.first() || !scan.isFull() && !scan.endsWithRecord();
-        if (isTorn || found.last() > found.marked()) {
+        boolean mayGrow = FoundLog.mayGrow(newest, found.state());
+        // The mark covers records, and only a state shows that a table was durable.
+        boolean mayBeUnsynced = found.last() > found.marked() || mayGrow && scan.isFull();
+        if (isTorn || mayBeUnsynced) {
             new Rewrites(files).replace(newest, scan, Collections.emptyNavigableMap());
-        } else if (!scan.isFull() && last == found.last() && FoundLog.mayGrow(newest, found.state())) {
+        } else if (mayGrow && last == found.last()) {
             files.resume(newest, scan.places(), scan.bytes());
         }
     }

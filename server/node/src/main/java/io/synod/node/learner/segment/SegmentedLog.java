@@ -159,22 +159,37 @@ public final class SegmentedLog implements LogTable {
         locked(() -> {
             files.requireSound();
             try {
-                LogFiles.Tail tail = files.tail;
-                if (tail != null && Rewrites.isDetached(tail)) {
-                    rewrites.mend(tail.segment());
-                }
-                boolean hasTruncated = new Commit(files).make(unreadSnapshots.isEmpty() ? changes
+                saveDetachedTail();
+                make(unreadSnapshots.isEmpty() ? changes
                         : Stream.concat(unreadSnapshots.stream(), changes.stream()).toList());
                 unreadSnapshots.clear();
-                Segment newest = segments.at(Long.MAX_VALUE);
-                if (hasTruncated && newest != null) {
-                    rewrites.trim(newest);
-                }
             } catch (IOException | RuntimeException | Error e) {
                 files.fail(e);
                 throw e;
             }
         });
+    }
+
+    /** The records that a truncation drops leave their segment before a later segment can hide them. */
+    private void make(List<LogChange> changes) throws IOException {
+        for (int from = 0, end = 1; end <= changes.size(); end++) {
+            if (end == changes.size() || changes.get(end - 1) instanceof LogChange.Truncated) {
+                boolean hasTruncated = new Commit(files).make(changes.subList(from, end));
+                Segment newest = segments.at(Long.MAX_VALUE);
+                if (hasTruncated && newest != null) {
+                    rewrites.trim(newest);
+                }
+                from = end;
+            }
+        }
+    }
+
+    /** Saves the records of a growing segment that somebody has deleted, while its writer still has them. */
+    private void saveDetachedTail() throws IOException {
+        LogFiles.Tail tail = files.tail;
+        if (tail != null && Rewrites.isDetached(tail)) {
+            rewrites.mend(tail.segment());
+        }
     }
 
     @Override
@@ -202,22 +217,32 @@ public final class SegmentedLog implements LogTable {
 
     /** Ends the segment that grows, so that a copy can share it, and the next backup need not fetch it again. */
     private void finishTail() throws IOException {
-        LogFiles.Tail tail = files.tail;
-        if (tail != null && !files.hasFailed() && Rewrites.isDetached(tail)) {
-            rewrites.mend(tail.segment());
-            tail = files.tail;
+        if (files.hasFailed()) {
+            return;
         }
-        if (tail == null || files.hasFailed()) {
+        saveDetachedTail();
+        LogFiles.Tail tail = files.tail;
+        if (tail == null) {
             return;
         }
         try {
-            tail.writer().finish();
-            tail.segment().use(null);
+            addTable(tail);
         } catch (IOException e) {
             // A learner whose disk is full needs its backup, and the table is only a cache.
             logger.warn("{} gets no table of its records for now: {}", tail.segment().path(), e.toString());
-        } finally {
+        }
+    }
+
+    private void addTable(LogFiles.Tail tail) throws IOException {
+        try {
+            tail.writer().finish();
+            tail.writer().sync();
+            tail.segment().use(null);
             files.closeTail();
+        } catch (IOException e) {
+            // The system may show a table that the disk lacks, and no sync is tried again (rule S2).
+            files.closeTail();
+            rewrites.trim(tail.segment());
         }
     }
 
@@ -241,7 +266,7 @@ public final class SegmentedLog implements LogTable {
         // A cut may have deleted the segment meanwhile.
         InstanceRanges unreadable = InstanceRanges.of(covered).intersection(files.kept())
                 .minus(scan == null ? InstanceRanges.NONE : scan.places().instances());
-        String damage = scan == null ? "" : scan.damage();
+        String damage = scan != null && Objects.equals(segment, segments.at(instance)) ? scan.damage() : "";
         if (!damage.isEmpty() && unreadable.isEmpty()) {
             mend(new Range(instance, instance));
         }
@@ -279,7 +304,8 @@ public final class SegmentedLog implements LogTable {
 
     @Override
     public void mend(Range instances) throws IOException, InterruptedException {
-        for (long next = instances.first(); next <= instances.last(); next = segments.endAt(next) + 1) {
+        long last = Math.min(instances.last(), files.last);
+        for (long next = instances.first(); next <= last; next = segments.endAt(next) + 1) {
             long instance = next;
             step(() -> {
                 Segment segment = segments.at(instance);
@@ -356,8 +382,11 @@ public final class SegmentedLog implements LogTable {
     public void close() {
         lock.lock();
         try {
-            if (!files.hasFailed() && files.last > files.state.last) {
-                files.publish();
+            if (!files.hasFailed()) {
+                saveDetachedTail();
+                if (!files.isPublished()) {
+                    files.publish();
+                }
             }
         } catch (IOException e) {
             // The commits are durable all the same, and an older state is not wrong.

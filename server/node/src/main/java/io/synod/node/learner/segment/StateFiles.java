@@ -78,7 +78,12 @@ final class StateFiles {
         }
         int length = in.remaining() < HEAD_BYTES ? -1 : in.getInt(Integer.BYTES);
         boolean isSound = length >= 0 && length <= in.remaining() - HEAD_BYTES && in.getInt(0) == checksum(in, length);
-        return isSound ? StoreState.of(in.slice(HEAD_BYTES, length)) : null;
+        try {
+            return isSound ? StoreState.of(in.slice(HEAD_BYTES, length)) : null;
+        } catch (IOException | RuntimeException e) {
+            throw new IOException(file + " matches its checksum, but cannot be used: "
+                    + (e instanceof IOException ? e.getMessage() : e), e);
+        }
     }
 
     private static int checksum(ByteBuffer file, int length) {
@@ -119,6 +124,17 @@ final class StateFiles {
         try (BlockFile first = open(copies.getFirst()); BlockFile second = open(copies.getLast())) {
             first.write(blocks, 0);
             second.write(blocks, 0);
+        }
+    }
+
+    /**
+     * Makes the state that {@link #read} has returned durable. After a failed sync, the disk may lack either copy
+     * though the system shows it. Writing the bytes that a copy already has cannot tear it (rule G6).
+     */
+    void writeNewestAnew() throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(copies.getLast()));
+        try (BlockFile file = open(copies.getLast())) {
+            file.write(bytes, 0);
         }
     }
 

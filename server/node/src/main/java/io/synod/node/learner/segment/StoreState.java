@@ -116,13 +116,20 @@ final class StoreState {
         out.write(bytes);
     }
 
+    private static Bytes bytesIn(ByteBuffer in) {
+        int length = in.getInt();
+        Objects.checkFromIndexSize(in.position(), length, in.limit());
+        return Bytes.read(in, length);
+    }
+
     /**
      * Reads what {@link #toBytes} wrote.
      *
      * @throws IOException if a later version wrote it
+     * @throws RuntimeException if the bytes are no state
      */
     static StoreState of(ByteBuffer in) throws IOException {
-        StoreState state = new StoreState(StoreIdentity.parse(Bytes.read(in, in.getInt()).utf8()));
+        StoreState state = new StoreState(StoreIdentity.parse(bytesIn(in).utf8()));
         state.number = in.getLong();
         state.log = new LogId(in.getLong());
         state.first = in.getLong();
@@ -142,7 +149,7 @@ final class StoreState {
             state.snapshots.put(name.first(), new Snapshots.Listed(name, (int) in.getLong()));
         }
         for (long left = in.getLong(); left > 0; left--) {
-            state.erasures.put(in.getLong(), Bytes.read(in, in.getInt()));
+            state.erasures.put(in.getLong(), bytesIn(in));
         }
         return state;
     }

@@ -106,6 +106,8 @@ record Strays(Segments segments, LogOwner owner) {
             // A purge leaves out the instances that are cut, and keeps the segment's first instance in its name.
             state.first = oldest.damage().isEmpty() && !sound.isEmpty() ? sound.first() : segments.getFirst().first();
             state.last = lastOf(in, segments.getLast());
+            // Records that the disk does not give now may be readable when the remnant is used.
+            state.growing = segments.getLast().serial();
         }
         state.erasures.put(state.first, Bytes.EMPTY);
         return state;
