@@ -37,8 +37,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class BackupCommandTests {
 
     private static final String IDENTITY = "store/identity.properties";
-    private static final String SORTED = "store/engine/000010.sst";
-    private static final String CURRENT = "store/engine/CURRENT";
+    private static final String SEGMENT = "store/log/1.segment";
+    private static final String STATE = "store/log/state-a";
     private static final String CHECKPOINT = "checkpoints/00000000000000000040.checkpoint";
     private static final String NOTE = "backup.properties";
     private static final String KEPT = "kept-00000000000000aa-100";
@@ -75,7 +75,7 @@ class BackupCommandTests {
         learner.serve("/actuator/paxos", () -> 200, () -> BackupLearner.view(Holding.onDisk(learner.first, 500,
                 InstanceRanges.NONE, new Retention(Long.MAX_VALUE, Long.MAX_VALUE, 1_000)), Levels.OWN.highest()));
         learner.files
-                .putAll(Map.of(IDENTITY, "store 1", SORTED, "instances 1 to 100", CURRENT, "manifest 1", CHECKPOINT,
+                .putAll(Map.of(IDENTITY, "store 1", SEGMENT, "instances 1 to 100", STATE, "manifest 1", CHECKPOINT,
                         "balance 12"));
         Files.writeString(directory.resolve("cluster.properties"),
                 "synod.http.learner-0=127.0.0.1:" + learner.port() + "\n");
@@ -91,7 +91,7 @@ class BackupCommandTests {
 
     @Test
     void aCopyWhoseEndNoQuorumConfirmsIsKeptAndEndsWithOne() throws IOException {
-        learner.files.put(CURRENT, "manifest 2");
+        learner.files.put(STATE, "manifest 2");
         learner.lags = true;
 
         Result result = backup();
@@ -106,7 +106,7 @@ class BackupCommandTests {
     void aCopyThatEndsBeforeTheReadIndexIsKeptAndEndsWithOne() throws IOException {
         learner.readIndex = 100;
         assertThat(backup().exit()).isZero();
-        learner.files.put(CURRENT, "manifest 2");
+        learner.files.put(STATE, "manifest 2");
         learner.readIndex = 107;
 
         Result result = backup();
@@ -119,11 +119,11 @@ class BackupCommandTests {
     @Test
     void onlyWhatHasChangedTravelsAndTheLearnersCopyIsDropped() throws IOException {
         learner.continues = "00000000000000aa:200";
-        learner.files.putAll(Map.of("store/engine/000011.sst", "instances 101 to 200", CURRENT, "manifest 2"));
+        learner.files.putAll(Map.of("store/log/101.segment", "instances 101 to 200", STATE, "manifest 2"));
 
         assertThat(backup()).isEqualTo(
                 new Result(0, target() + " holds log 00000000000000aa up to instance 200; 30 bytes travelled\n", ""));
-        assertThat(learner.fetched).containsExactlyInAnyOrder("store/engine/000011.sst", CURRENT);
+        assertThat(learner.fetched).containsExactlyInAnyOrder("store/log/101.segment", STATE);
         assertThat(held(target())).isEqualTo(learner.files);
         assertThat(entries()).containsExactly("backup.lock", "learner");
         assertThat(learner.copies).isEmpty();
@@ -151,7 +151,7 @@ class BackupCommandTests {
     void aBackupWhoseNoteIsDamagedIsKeptBesideTheNewOne(Damage damage) throws IOException {
         damage.inflict(target().resolve("learner").resolve(NOTE));
         assertThat(verify(target()).exit()).isNotZero();
-        learner.files.put(SORTED, "other instances");
+        learner.files.put(SEGMENT, "other instances");
 
         Result result = backup();
 
@@ -163,10 +163,10 @@ class BackupCommandTests {
 
     /** Backs up a file that is too large to be read by every run, and returns it. */
     private Path largeFile() throws IOException {
-        learner.files.put(SORTED, "1".repeat(2 * Backup.SMALL_BYTES));
+        learner.files.put(SEGMENT, "1".repeat(2 * Backup.SMALL_BYTES));
         assertThat(backup().exit()).isZero();
         learner.fetched.clear();
-        return Files.setLastModifiedTime(target().resolve("learner").resolve(SORTED), FileTime.fromMillis(1_000));
+        return Files.setLastModifiedTime(target().resolve("learner").resolve(SEGMENT), FileTime.fromMillis(1_000));
     }
 
     @Test
@@ -179,7 +179,7 @@ class BackupCommandTests {
         assertThat(backup().exit()).isZero();
         assertThat(learner.fetched).isEmpty();
 
-        assertThat(verify(target()).err()).contains(SORTED + " differs from its checksum");
+        assertThat(verify(target()).err()).contains(SEGMENT + " differs from its checksum");
         assertThat(backup().exit()).isZero();
         assertThat(held(target())).isEqualTo(learner.files);
     }
@@ -196,7 +196,7 @@ class BackupCommandTests {
     @Test
     void anUntouchedFileThatTheLearnerHasRewrittenIsFetchedAgain() throws IOException {
         Path file = largeFile();
-        learner.files.put(SORTED, Files.readString(file).replace('1', '0'));
+        learner.files.put(SEGMENT, Files.readString(file).replace('1', '0'));
 
         assertThat(backup().exit()).isZero();
         assertThat(held(target())).isEqualTo(learner.files);
@@ -221,7 +221,7 @@ class BackupCommandTests {
             throws IOException {
         learner.continues = continues;
         learner.first = first;
-        learner.files.putAll(Map.of(IDENTITY, "store 2", SORTED, "other instances"));
+        learner.files.putAll(Map.of(IDENTITY, "store 2", SEGMENT, "other instances"));
 
         Result refused = backup();
         assertThat(refused.exit()).isEqualTo(3);
@@ -264,7 +264,7 @@ class BackupCommandTests {
     void aFormerBackupThatTheNewOneDoesNotJoinIsKept(long first, boolean kept) throws IOException {
         learner.continues = "00000000000000aa:500";
         learner.first = first;
-        learner.files.put(SORTED, "later instances");
+        learner.files.put(SEGMENT, "later instances");
 
         Result result = backup();
 
@@ -278,8 +278,8 @@ class BackupCommandTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"store/engine/OPTIONS, 1", "checkpoints/00000000000000000039.checkpoint, 1",
-            "checkpoints/00000000000000000090-6162.checkpoint, 1", "store/engine/OPTIONS, 50"})
+    @CsvSource({"store/log/state-b, 1", "checkpoints/00000000000000000039.checkpoint, 1",
+            "checkpoints/00000000000000000090-6162.checkpoint, 1", "store/log/state-b, 50"})
     void aFormerBackupWithACheckpointThatTheNewOneLacksIsKept(String instead, long first) throws IOException {
         learner.first = first;
         learner.files.remove(CHECKPOINT);
@@ -310,13 +310,13 @@ class BackupCommandTests {
 
     @Test
     void aFileThatChangesOnItsWayFailsTheBackupAndLeavesTheFormer() throws IOException {
-        learner.files.put(CURRENT, "manifest 2");
+        learner.files.put(STATE, "manifest 2");
         learner.sending = content -> content.replace('2', '6');
 
         Result result = backup();
 
         assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.err()).contains(CURRENT + " came with other bytes");
+        assertThat(result.err()).contains(STATE + " came with other bytes");
         assertThat(held(target())).isEqualTo(former);
         assertThat(entries()).containsExactly("backup.lock", "learner");
         assertThat(learner.copies).isEmpty();
@@ -366,7 +366,7 @@ class BackupCommandTests {
     @ParameterizedTest
     @CsvSource({"backup", "elsewhere"})
     void twoAtOnceBothEndWithAWholeBackup(String second) throws Exception {
-        learner.files.putAll(Map.of(CURRENT, "manifest 2", SORTED, "instances 1 to 200"));
+        learner.files.putAll(Map.of(STATE, "manifest 2", SEGMENT, "instances 1 to 200"));
         CompletableFuture<Result> other = new CompletableFuture<>();
         CompletableFuture<Boolean> met = new CompletableFuture<>();
         AtomicBoolean begun = new AtomicBoolean();
@@ -398,7 +398,7 @@ class BackupCommandTests {
 
     @Test
     void aLearnerThatIsErasingIsAskedAgainButNotForever() throws IOException {
-        learner.files.put(SORTED, "instances 1 to ...");
+        learner.files.put(SEGMENT, "instances 1 to ...");
         learner.erasing.set(10);
         Result refused = backup();
         assertThat(refused.exit()).isEqualTo(1);

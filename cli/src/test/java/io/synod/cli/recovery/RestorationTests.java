@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RestorationTests {
 
-    private static final String FILE = "store/engine/000010.sst";
+    private static final String FILE = "store/log/1.segment";
     private static final FileSum ABC =
             new FileSum(3, "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad");
     private static final ClusterPlan PLAN = new ClusterPlan("orders", 1, 1, 1, 0, 0, null, false);
@@ -58,7 +58,7 @@ class RestorationTests {
     @Test
     void aClusterThatStartedKeepsTheListedFilesAndNothingOfAKilledRestore() throws IOException {
         Backup backup = backup("abc");
-        Files.writeString(backup.path().resolve("store/engine/000011.log"), "foreign");
+        Files.writeString(backup.path().resolve("store/log/11.segment"), "foreign");
         Files.createDirectories(target().path().resolve("store.restoring/learner-3"));
 
         try (Restoration restoration = new Restoration(target(), said::add)) {
@@ -68,7 +68,7 @@ class RestorationTests {
         }
 
         assertThat(target().stores().resolve("learner-0").resolve(FILE)).hasContent("abc");
-        assertThat(target().stores().resolve("learner-0/store/engine/000011.log")).doesNotExist();
+        assertThat(target().stores().resolve("learner-0/store/log/11.segment")).doesNotExist();
         assertThat(target().stores().resolve("learner-3")).doesNotExist();
         assertThat(target().planFile()).exists();
     }

@@ -145,13 +145,13 @@ class RepairCommandsTests {
     void aScrubFailsIfTheNextStartWouldMeetDamage() throws IOException {
         lacks("");
         replica.serve("/actuator/scrub/node", exchange -> {
-            replica.at("/node").put("startDamage", "000009.sst is missing");
+            replica.at("/node").put("startDamage", "0000000009.wal is missing");
             exchange.sendResponseHeaders(204, -1);
             exchange.close();
         });
 
         assertThat(scrub()).as("%s", said).isEqualTo(ExitStatus.FAILED.code());
-        assertThat(said.toString()).contains("replica-0 would meet damage at its next start: 000009.sst is missing");
+        assertThat(said.toString()).contains("replica-0 would meet damage at its next start: 0000000009.wal is missing");
     }
 
     private void waits() {

@@ -106,8 +106,8 @@ class BackupsTests {
         store = new DurableLearnerStore(directory,
                 new StoreIdentity("orders", RoleType.LEARNER, 0, new StorageId(1, 2),
                         new CommitTag(0x1122334455L, -77)),
-                () -> new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), _ -> {}, null, LogTable.Opener.SEGMENTS,
-                Scheduler.SYSTEM);
+                () -> new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), _ -> {}, null,
+                LogTable.Opener.SEGMENTS, Scheduler.SYSTEM);
         store.recover();
         Reports reports = new Reports(new CountDownLatch(1));
         store.attach(reports);
@@ -246,7 +246,7 @@ class BackupsTests {
         Callable<Void> caller = () -> {
             for (int round = 0; round < 15; round++) {
                 assertThat(backups.take("", false).files()).extracting(BackupFile::path).contains(
-                        "checkpoints/00000000000000000001.checkpoint", "store/engine/CURRENT",
+                        "checkpoints/00000000000000000001.checkpoint", "store/log/state-a",
                         "store/identity.properties");
                 backups.release("");
             }

@@ -477,7 +477,7 @@ class ValueReadsTests {
     void f04WhatIsDamagedIsSaidToBe() throws Exception {
         LearnerStore store = mock(LearnerStore.class);
         when(store.read(anyLong())).thenAnswer(call -> Deliveries.of(call.getArgument(0), 1, "v"));
-        when(store.read(3)).thenThrow(new RecordDamagedException(3, "a bit flipped in 000012.sst", new IOException()));
+        when(store.read(3)).thenThrow(new RecordDamagedException(3, "a bit flipped in 12.segment", new IOException()));
         MockMvc damaged = stored(store, 5);
         damaged.perform(get("/api/values?from=1"))
                 .andExpect(jsonPath("$.values", hasSize(2)))

@@ -137,10 +137,10 @@ class ReplicaApplicationTests {
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(get("/actuator/health/readiness").statusCode())
                 .isEqualTo(200));
         try {
-            FAULTY.damage = "a bit flipped in 000012.sst offset 7";
+            FAULTY.damage = "a bit flipped in 12.segment offset 7";
             HttpResponse<String> damaged = get("/actuator/health/storage");
             assertThat(damaged.body()).contains("\"status\":\"DAMAGED\"",
-                    "\"learner.damage\":\"a bit flipped in 000012.sst offset 7\"");
+                    "\"learner.damage\":\"a bit flipped in 12.segment offset 7\"");
             assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(200);
             assertThat(get("/actuator/health").body()).startsWith("{\"components\"").contains("\"status\":\"DAMAGED\"");
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Damages each kind of file that a killed node has left, one file at a time, and starts the cluster again.
  * {@link SweptCluster} says what must hold then.
  *
- * <p>A case has a name such as {@code replica-0/learner/store/engine/MANIFEST-N flip}. The system property
+ * <p>A case has a name such as {@code replica-0/learner/store/log/N.segment:old flip}. The system property
  * {@code synod.sweep} is a regular expression that selects cases by a part of their names, and {@code synod.flips.seed}
  * chooses the places of the damage.
  */
@@ -46,8 +46,8 @@ class DamageSweepTests {
     }
 
     /** Without the property, one case runs for each way out. */
-    private static final String USUAL = "learner/store/engine/MANIFEST-N flip|learner-0.*/engine/N.log truncate"
-            + "|replica-0.*(acceptor.*N.wal delete|learner.*N.sst:old delete)";
+    private static final String USUAL = "learner-0.*(N.segment:(old|trimmed) flip|N.segment:new truncate)"
+            + "|replica-0.*(acceptor.*N.wal delete|N.segment:trimmed delete)";
     private static final String SELECTED = System.getProperty("synod.sweep", "");
     private static final long SEED = Long.getLong("synod.flips.seed", 1);
 

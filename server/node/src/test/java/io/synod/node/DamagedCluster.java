@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.repair.Scrubber;
+import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.StreamErasures;
 import io.synod.protocol.Bytes;
@@ -29,7 +30,7 @@ final class DamagedCluster implements AutoCloseable {
 
     /** Each value has an instance of its own, so these give a learner a snapshot. */
     static final int VALUES_OF_A_SNAPSHOT = 8_400;
-    /** So many values put two events into different blocks of a file, and push an event out of memory. */
+    /** So many values push an event out of memory. */
     private static final int SPACING = 300;
 
     final InProcessCluster nodes;
@@ -63,10 +64,23 @@ final class DamagedCluster implements AutoCloseable {
         nodes.stop("learner-" + id);
     }
 
-    /** Stops a learner that has all values, so that they are in its SST files. */
+    /** Stops a learner that has all values. */
     void settle(int id) throws InterruptedException {
         var _ = learner(id).calls().readIndexes().await(60_000);
         stop(id);
+    }
+
+    void snapshot(int id) throws InterruptedException {
+        nodes.snapshot("learner-" + id);
+    }
+
+    void endSegment(int id) throws InterruptedException {
+        nodes.endSegment("learner-" + id);
+    }
+
+    /** Waits until a learner has deleted its remnants. */
+    void awaitNoRemnant(int id) {
+        until(() -> StoreCopies.remnantsIn(data(id)).isEmpty());
     }
 
     List<String> read(int id) throws InterruptedException {

@@ -1,6 +1,5 @@
 package io.synod.node;
 
-import static io.synod.node.DamagedCluster.VALUES_OF_A_SNAPSHOT;
 import static io.synod.node.DamagedCluster.eventOf;
 import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.FileSearch;
-import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.StreamErasures;
 import java.io.IOException;
@@ -45,15 +43,13 @@ class ErasuresAndOldCopiesTests {
         Path copy = BitFlips.copy(cluster.data(0), directory.resolve("copy"));
         cluster.start(0);
         cluster.erase(ERASED);
-        cluster.stop(0);
-
+        cluster.endSegment(0);
+        cluster.nodes.submit(1);
         // Only a snapshot after the lost instances lets the learner go on without them.
-        cluster.start(0);
-        cluster.nodes.submit(VALUES_OF_A_SNAPSHOT);
+        cluster.snapshot(0);
         cluster.trim();
         cluster.stop(0);
-        List<Path> lost = FileSearch.holding(cluster.data(0).resolve("store/engine"), ERASED);
-        assertThat(lost).isNotEmpty().allSatisfy(Files::delete);
+        assertThat(cluster.filesWith(0, eventOf("kept"))).hasSize(1).allSatisfy(Files::delete);
         Files.move(cluster.data(0).resolve(LIST), directory.resolve("list"));
         return copy;
     }
@@ -101,7 +97,7 @@ class ErasuresAndOldCopiesTests {
             // A learner that has carried out a later erasure has had its turn to confirm the first one.
             var _ = erasures.erase("later", null, null, _ -> {});
             until(() -> !erasures.latest().missing().contains("acceptor 0"));
-            until(() -> FileSearch.holding(cluster.data(0).resolve("store/engine"), eventOf("later")).isEmpty());
+            until(() -> FileSearch.holding(cluster.data(0).resolve("store/log"), eventOf("later")).isEmpty());
 
             assertThat(FileSearch.holding(remnant, eventOf(ERASED))).isNotEmpty();
             assertThat(erasures.progress(first).missing()).contains("learner 0");
@@ -115,32 +111,30 @@ class ErasuresAndOldCopiesTests {
     }
 
     @Test
-    void k8WhatARebuildHasYetToReadIsNotLostAndNoBackupLeavesItOut() throws Exception {
+    void k8WhatARemnantHasYetToGiveIsNotLostAndNoBackupLeavesItOut() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
-            // The gap in the list holds the rebuild up for as long as the test looks at it.
-            var _ = copyFromBeforeAForgottenErasure(cluster);
-            Files.delete(cluster.data(0).resolve("store/engine/CURRENT"));
+            // The gap in the list holds the repair up for as long as the test looks at it.
+            Files.move(copyFromBeforeAForgottenErasure(cluster), cluster.data(0).resolve("remnant-1"));
             cluster.start(0);
+            cluster.scrub(0);
             LearnerPart learner = cluster.learner(0);
-            long last = cluster.holding(0).holes().last();
 
-            assertThatThrownBy(() -> learner.log().get(last)).isInstanceOfSatisfying(RecordDamagedException.class,
+            assertThatThrownBy(() -> learner.log().get(1)).isInstanceOfSatisfying(RecordDamagedException.class,
                     damage -> assertThat(damage.isLost()).isFalse());
-            assertThat(learner.repairs().status().returning()).endsWith("-" + last);
-            assertThatThrownBy(() -> learner.backups().take("copy", true)).hasMessageContaining("still rebuilding");
+            assertThat(learner.repairs().status().returning()).startsWith("1-");
+            assertThatThrownBy(() -> learner.backups().take("copy", true)).hasMessageContaining("from a remnant");
         }
     }
 
     @Test
-    void e12ARebuiltStoreFindsItsErasuresInTheRemnantAndAppliesThemToAnOutdatedFile() throws Exception {
+    void e12AStoreWithoutAStateFindsItsErasuresInTheRemnantAndAppliesThemToAnOutdatedFile() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
             cluster.write("kept", ERASED);
-            cluster.settle(0);
+            cluster.endSegment(0);
             Path outdated = cluster.filesWith(0, eventOf(ERASED)).getFirst();
             byte[] bytes = Files.readAllBytes(outdated);
-            cluster.start(0);
             cluster.erase(ERASED);
-            cluster.nodes.submit(VALUES_OF_A_SNAPSHOT);
+            cluster.snapshot(0);
             cluster.trim();
             List<String> values = cluster.read(0);
             cluster.stop(0);
@@ -148,10 +142,11 @@ class ErasuresAndOldCopiesTests {
             assertThat(cluster.filesWith(0, eventOf("kept"))).hasSize(1).allSatisfy(Files::delete);
             Files.write(outdated, bytes);
             Files.delete(cluster.data(0).resolve(LIST));
-            Files.delete(cluster.data(0).resolve("store/engine/CURRENT"));
+            Files.delete(cluster.data(0).resolve("store/log/state-a"));
+            Files.delete(cluster.data(0).resolve("store/log/state-b"));
 
             cluster.start(0);
-            until(() -> StoreCopies.remnantsIn(cluster.data(0)).isEmpty());
+            cluster.awaitNoRemnant(0);
             until(() -> new StreamErasures(cluster.learner(0)).latest().complete());
             assertThat(cluster.read(0)).isEqualTo(values);
             stopWithOnlyTheKeptEvent(cluster);

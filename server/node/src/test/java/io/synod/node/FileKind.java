@@ -20,11 +20,12 @@ public enum FileKind {
     STORE_IDENTITY("store/identity\\.properties"),
     SEGMENT("store/wal/\\d{10}\\.wal"),
     SEGMENTS_SYNCED("store/wal/synced"),
-    /** This file has only zeros, until it gets the name of a segment. Nothing reads it. */
-    FORMING_SEGMENT("store/wal/segment\\.forming"),
-    SYNCED("store/synced"),
-    REACHED("store/reached"),
-    LOG_ID("store/log-id"),
+    /** Nothing reads this file until it gets the name of a segment. */
+    FORMING_SEGMENT("store/(wal|log)/segment\\.forming"),
+    LOG_SEGMENT("store/log/[-0-9a-f]+\\.segment"),
+    SNAPSHOT("store/log/[-0-9a-f]+\\.snapshot"),
+    LOG_STATE("store/log/state-[ab]"),
+    LOG_SYNCED("store/log/synced"),
     RETENTION("store/retention"),
     CONFIGURED("store/configured"),
     ERASURES("store/erasures"),
@@ -32,6 +33,8 @@ public enum FileKind {
     SCRUB("store/scrub"),
     CHECKED_FILES("store/checked-files"),
     CHECKPOINT_NOTES("checkpoint-notes"),
+    SYNCED("store/synced"),
+    REACHED("store/reached"),
     WAL("store/engine/\\d+\\.log"),
     SST("store/engine/\\d+\\.sst"),
     MANIFEST("store/engine/MANIFEST-\\d+"),
@@ -44,8 +47,8 @@ public enum FileKind {
     REFUSAL("store/(failed|damaged)"),
     /** The notes of a learner that goes on. */
     DOUBT("store/(unreadable|doubted)"),
-    /** The note of a log that has ended, and that of a store that was rebuilt. They have no bits. */
-    ENDED("store/(ended-[0-9a-f]{16}|rebuilt-\\d+)"),
+    /** The note of a log that has ended. It has no bits. */
+    ENDED("store/ended-[0-9a-f]{16}"),
     CHECKPOINT("(damaged-)?checkpoints/.*\\.checkpoint"),
     INDEX_SST("stream-index/\\d+\\.sst"),
     INDEX_MANIFEST("stream-index/MANIFEST-\\d+"),
@@ -58,7 +61,10 @@ public enum FileKind {
     BACKUP_NOTE("backup\\.properties");
 
     public static final Set<FileKind> OF_AN_ACCEPTOR = Set.of(HOLDER, STORE_IDENTITY, SEGMENT, SEGMENTS_SYNCED);
-    /** The files of every store in RocksDB that has been started twice. */
+    public static final Set<FileKind> OF_A_LEARNER =
+            Set.of(HOLDER, STORE_IDENTITY, LOG_SEGMENT, SNAPSHOT, LOG_STATE, LOG_SYNCED);
+
+    /** The files of every store of an earlier format that has been started twice. */
     public static final Set<FileKind> OF_A_STORE = Set.of(HOLDER, STORE_IDENTITY, SYNCED, REACHED, WAL, SST, MANIFEST,
             CURRENT, OPTIONS, ENGINE_IDENTITY, ENGINE_NOTES);
     public static final Set<FileKind> OF_AN_INDEX = Set.copyOf(EnumSet.range(INDEX_SST, INDEX_NOTES));

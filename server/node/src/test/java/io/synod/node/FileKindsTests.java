@@ -41,6 +41,7 @@ class FileKindsTests {
                     new ByteArrayInputStream(new byte[7]));
             InProcessCluster.until(() -> learner.index().select(StreamFilter.of(List.of("s"))).lastUpTo(last) < last);
             checkpoints.delete("former", last);
+            cluster.snapshot("replica-0");
             var _ = new StreamErasures(learner).erase("s", null, null, _ -> {});
             var _ = learner.backups().take("nightly", false);
             var _ = Objects.requireNonNull(learner.repairs().scrubber()).request();
@@ -65,6 +66,9 @@ class FileKindsTests {
         found.addAll(Set.of(FileKind.REFUSAL, FileKind.DOUBT, FileKind.ENDED));
         // Only a cut or a gap makes a learner store the origins of streams.
         found.add(FileKind.ORIGINS);
+        // Only earlier versions write these files.
+        assertThat(found).doesNotContain(FileKind.SYNCED, FileKind.REACHED, FileKind.SST);
+        found.addAll(FileKind.OF_A_STORE);
         // This file exists only for a moment.
         found.add(FileKind.FORMING_SEGMENT);
         assertThat(found).containsExactlyInAnyOrder(FileKind.values());

@@ -13,7 +13,7 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.storage.CopyCheck;
-import io.synod.node.learner.storage.StoreCopies;
+import io.synod.node.learner.storage.FileSearch;
 import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.StreamPages;
@@ -45,6 +45,19 @@ class HealingTests {
     private static List<String> stoppedAfter(DamagedCluster cluster, int learners, int values) throws Exception {
         cluster.write("s0", "s1", "s2");
         cluster.nodes.submit(values);
+        return stopped(cluster, learners);
+    }
+
+    /** As {@link #stoppedAfter}, with a snapshot at the end of the log. */
+    private static List<String> stoppedAtASnapshot(DamagedCluster cluster, int learners) throws Exception {
+        cluster.write("s0", "s1", "s2");
+        for (int id = 0; id < learners; id++) {
+            cluster.snapshot(id);
+        }
+        return stopped(cluster, learners);
+    }
+
+    private static List<String> stopped(DamagedCluster cluster, int learners) throws Exception {
         List<String> log = cluster.read(0);
         cluster.trim();
         for (int id = 0; id < learners; id++) {
@@ -56,7 +69,7 @@ class HealingTests {
     @Test
     void k9LearnersThatAreAllDamagedHealEachOtherThoughNobodyReads() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 3)) {
-            List<String> log = stoppedAfter(cluster, 3, VALUES_OF_A_SNAPSHOT);
+            List<String> log = stoppedAtASnapshot(cluster, 3);
             for (int id = 0; id < 3; id++) {
                 cluster.flip(id, "s" + id);
                 cluster.flip(id, "s" + (id + 1) % 3);
@@ -66,7 +79,7 @@ class HealingTests {
             for (int id = 0; id < 3; id++) {
                 cluster.awaitHealed(id);
                 assertThat(cluster.read(id)).isEqualTo(log);
-                assertThat(cluster.healing(id).fetchedBytes()).as("two blocks of 4 KB").isLessThan(16 << 10);
+                assertThat(cluster.healing(id).fetchedBytes()).as("two instances").isLessThan(1 << 10);
             }
             cluster.stop(0);
             assertThat(CopyCheck.read(cluster.data(0)).first()).isEqualTo(1);
@@ -114,9 +127,8 @@ class HealingTests {
     void k11AMissingFileAndLostSnapshotsKeepNoLearnerFromStarting() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 2)) {
             cluster.write("old");
-            cluster.settle(1);
-            cluster.start(1);
-            List<String> log = stoppedAfter(cluster, 2, VALUES_OF_A_SNAPSHOT);
+            cluster.endSegment(1);
+            List<String> log = stoppedAtASnapshot(cluster, 2);
             Files.delete(cluster.filesWith(1, eventOf("old")).getFirst());
             deleteSnapshots(cluster, 0);
             cluster.start(0);
@@ -129,10 +141,8 @@ class HealingTests {
         }
     }
 
-    /** An SST file has the name of its column family. */
     private static void deleteSnapshots(DamagedCluster cluster, int id) throws IOException {
-        assertThat(cluster.filesWith(id, "snapshots")).filteredOn(file -> file.toString().endsWith(".sst")).isNotEmpty()
-                .allSatisfy(Files::delete);
+        assertThat(FileSearch.inLog(cluster.data(id), ".snapshot")).isNotEmpty().allSatisfy(Files::delete);
     }
 
     @Test
@@ -170,14 +180,14 @@ class HealingTests {
             cluster.start(1);
 
             assertThat(cluster.read(1)).isEqualTo(log);
-            until(() -> StoreCopies.remnantsIn(cluster.data(1)).isEmpty());
+            cluster.awaitNoRemnant(1);
         }
     }
 
     @Test
     void e12ALostRangeBlocksNothingAndComesBackFromAnOldCopyWithoutWhatWasErased() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 2)) {
-            List<String> log = stoppedAfter(cluster, 2, VALUES_OF_A_SNAPSHOT);
+            List<String> log = stoppedAtASnapshot(cluster, 2);
             Path copy = Files.move(cluster.data(1), directory.resolve("copy"));
             cluster.flip(0, "s1");
             cluster.flip(0, "s2");
@@ -203,7 +213,7 @@ class HealingTests {
     @Test
     void k12StreamsAreUsableAgainOnceARangeThatWasNeverIndexedIsGivenUp() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
-            var _ = stoppedAfter(cluster, 1, VALUES_OF_A_SNAPSHOT);
+            var _ = stoppedAtASnapshot(cluster, 1);
             cluster.flip(0, "s1");
             StoreFiles.deleteTree(cluster.data(0).resolve(StreamIndex.DIRECTORY));
             cluster.start(0);

@@ -254,6 +254,22 @@ public final class InProcessCluster implements AutoCloseable {
         return values;
     }
 
+    /** Has a learner store a snapshot after all values so far, so that no start replays them. */
+    public void snapshot(String name) throws InterruptedException {
+        LearnerPart learner = node(name).learner();
+        long last = learner.calls().readIndexes().await(WAIT_MAX.toMillis()).instance();
+        assertThat(node(name).loop().execute(learner.role()::takeSnapshot)).isTrue();
+        until(() -> learner.store().snapshots().stream().anyMatch(instance -> instance >= last));
+    }
+
+    /** Has a learner store all values so far, and begin a new segment for later ones. A backup does that. */
+    public void endSegment(String name) throws InterruptedException {
+        LearnerPart learner = node(name).learner();
+        var _ = learner.calls().readIndexes().await(WAIT_MAX.toMillis());
+        var _ = learner.backups().take("end", true);
+        learner.backups().release("end");
+    }
+
     /** Returns all that {@link #submit} has submitted, in its order. */
     public List<String> submitted() {
         return IntStream.rangeClosed(1, submitted).mapToObj(String::valueOf).toList();

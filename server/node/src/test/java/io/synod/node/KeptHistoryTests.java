@@ -7,17 +7,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.answer.ProposedChange;
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.view.LearnerView;
+import io.synod.node.learner.storage.FileSearch;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.proposer.MemberCalls;
 import io.synod.protocol.NodeType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -169,13 +168,10 @@ class KeptHistoryTests {
     }
 
     private void flipBitInLog(String name) throws IOException {
-        try (Stream<Path> files = Files.list(directory.resolve(name + "/learner/store/engine"))) {
-            Path largest = files.filter(file -> file.toString().endsWith(".sst"))
-                    .max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
-            byte[] bytes = Files.readAllBytes(largest);
-            bytes[bytes.length / 2] ^= 1;
-            Files.write(largest, bytes);
-        }
+        Path segment = FileSearch.inLog(directory.resolve(name + "/learner"), ".segment").getFirst();
+        byte[] bytes = Files.readAllBytes(segment);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(segment, bytes);
     }
 
     @Test

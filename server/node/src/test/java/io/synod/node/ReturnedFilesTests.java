@@ -4,9 +4,12 @@ import static io.synod.node.DamagedCluster.VALUES_OF_A_SNAPSHOT;
 import static io.synod.node.DamagedCluster.eventOf;
 import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.file.StoreFiles;
+import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.storage.FileSearch;
 import io.synod.node.learner.storage.StoreCopies;
+import io.synod.node.reading.StreamErasures;
 import io.synod.protocol.InstanceRanges;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rule K13: a learner deletes no last copy, and uses an SST file that comes back. */
+/** Rule K13: a learner deletes no last copy, and uses a segment that comes back, without what was erased meanwhile. */
 @Tag("slow")
 @Timeout(180)
 class ReturnedFilesTests {
@@ -29,19 +32,21 @@ class ReturnedFilesTests {
 
     private List<String> log = List.of();
 
-    /** Leaves learner 0 stopped, and returns its SST file with the streams "kept" and "erased". */
-    private Path fileOfEvents(DamagedCluster cluster, int laterValues) throws Exception {
+    /** Leaves learner 0 stopped, and returns its full segment with the streams "kept" and "erased". */
+    private Path fileOfEvents(DamagedCluster cluster, boolean isReplayed) throws Exception {
         cluster.write("kept", "erased");
-        cluster.settle(0);
-        cluster.start(0);
-        cluster.nodes.submit(laterValues);
+        cluster.endSegment(0);
+        cluster.nodes.submit(10);
+        if (!isReplayed) {
+            cluster.snapshot(0);
+        }
         log = cluster.read(0);
         cluster.trim();
         cluster.stop(0);
         return cluster.filesWith(0, eventOf("kept")).getFirst();
     }
 
-    /** A backup can copy only a store that has dropped its damaged and missing files. */
+    /** A backup replaces each damaged segment by one with its sound records. */
     private static void startAndBackUp(DamagedCluster cluster) throws InterruptedException {
         cluster.start(0);
         assertThat(cluster.learner(0).backups().take("copy", true).holes()).isNotNull();
@@ -49,8 +54,8 @@ class ReturnedFilesTests {
     }
 
     private static void stopOnceTidy(DamagedCluster cluster) throws IOException {
-        until(() -> Files.notExists(cluster.data(0).resolve("store/dropped"))
-                && StoreCopies.remnantsIn(cluster.data(0)).isEmpty());
+        until(() -> cluster.holding(0).holes().isEmpty());
+        cluster.awaitNoRemnant(0);
         cluster.stop(0);
         assertThat(cluster.filesWith(0, eventOf("kept"))).hasSize(1);
     }
@@ -59,7 +64,7 @@ class ReturnedFilesTests {
     @ValueSource(strings = {"after a stop", "before a stop", "without a stop"})
     void aFileThatComesBackIsUsedWithoutWhatWasErasedMeanwhile(String when) throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
-            Path file = fileOfEvents(cluster, VALUES_OF_A_SNAPSHOT);
+            Path file = fileOfEvents(cluster, false);
             Path away = Files.move(file, directory.resolve("away"));
             startAndBackUp(cluster);
             cluster.erase("erased");
@@ -85,7 +90,7 @@ class ReturnedFilesTests {
     @Test
     void aLearnerThatWentBackForAMissingFileGoesOnWithThatFile() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
-            startWithoutAndThenWith(cluster, List.of(fileOfEvents(cluster, 10)));
+            startWithoutAndThenWith(cluster, List.of(fileOfEvents(cluster, true)));
 
             assertThat(cluster.read(0)).isEqualTo(log);
             stopOnceTidy(cluster);
@@ -93,19 +98,20 @@ class ReturnedFilesTests {
     }
 
     @Test
-    void aCutLogGoesOnWithTheFileOfItsSnapshots() throws Exception {
+    void aCutLogGoesOnWithTheFilesOfItsSnapshots() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
-            var _ = fileOfEvents(cluster, 2 * VALUES_OF_A_SNAPSHOT);
+            cluster.nodes.submit(2 * VALUES_OF_A_SNAPSHOT);
+            cluster.trim();
+            cluster.stop(0);
             cluster.start(0, "learner.local-bytes-max=1MB");
             until(() -> cluster.holding(0).first() > 1);
             List<String> retained = cluster.read(0);
             cluster.stop(0);
 
-            startWithoutAndThenWith(cluster, cluster.filesWith(0, "snapshots").stream()
-                    .filter(file -> file.toString().endsWith(".sst")).toList());
+            startWithoutAndThenWith(cluster, FileSearch.inLog(cluster.data(0), ".snapshot"));
 
-            until(() -> StoreCopies.remnantsIn(cluster.data(0)).isEmpty());
-            assertThat(cluster.read(0)).isEqualTo(retained);
+            cluster.awaitNoRemnant(0);
+            assertThat(cluster.read(0)).endsWith(retained.toArray(String[]::new));
         }
     }
 
@@ -125,7 +131,8 @@ class ReturnedFilesTests {
     @Test
     void aDamagedFileStaysUntilAnotherLearnerHasGivenItsInstances() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 3)) {
-            damageFooter(fileOfEvents(cluster, VALUES_OF_A_SNAPSHOT));
+            var _ = fileOfEvents(cluster, false);
+            cluster.flip(0, "kept");
             cluster.nodes.refuse("/peer/records", 503);
             startAndBackUp(cluster);
             cluster.stop(0);
@@ -140,29 +147,75 @@ class ReturnedFilesTests {
         }
     }
 
-    private static void damageFooter(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        bytes[bytes.length - 3] ^= 1;
-        Files.write(file, bytes);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anErasureTakesTheBytesOfADamagedRecordOutOfASegmentAndOutOfARemnant(boolean isBackedUp) throws Exception {
+        try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
+            var _ = fileOfEvents(cluster, false);
+            cluster.flip(0, "erased");
+            if (isBackedUp) {
+                startAndBackUp(cluster);
+                assertThat(StoreCopies.remnantsIn(cluster.data(0))).hasSize(1);
+            } else {
+                cluster.start(0);
+            }
+
+            cluster.erase("erased");
+
+            assertThat(FileSearch.holding(cluster.data(0), eventOf("erased"))).isEmpty();
+            assertThat(cluster.learner(0).backups().take("copy", true).holes()).matches("\\d+");
+            assertThat(FileSearch.holding(cluster.data(0).resolve("store"), eventOf("kept"))).hasSize(1);
+        }
     }
 
     @Test
-    void aFileThatVersion060DroppedIsKeptWhenItComesBackAndGoesWithAnErasure() throws Exception {
+    void anErasureThatADamagedSegmentHasHadDeletesNoLastCopyAndBlocksNothing() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
-            Path file = fileOfEvents(cluster, VALUES_OF_A_SNAPSHOT);
-            Path away = Files.move(file, directory.resolve("away"));
-            startAndBackUp(cluster);
-            cluster.stop(0);
-            StoreFiles.deleteTree(cluster.data(0).resolve("store/dropped"));
-
-            Files.move(away, file);
-            cluster.start(0);
-            cluster.stop(0);
-            assertThat(cluster.filesWith(0, eventOf("kept"))).hasSize(1);
-
+            var _ = fileOfEvents(cluster, false);
             cluster.start(0);
             cluster.erase("erased");
             cluster.stop(0);
+            cluster.flip(0, "kept");
+            startAndBackUp(cluster);
+            cluster.stop(0);
+
+            startAndBackUp(cluster);
+            until(() -> new StreamErasures(cluster.learner(0)).latest().complete());
+            cluster.stop(0);
+
+            assertThat(cluster.filesWith(0, eventOf("kept"))).hasSize(1);
+        }
+    }
+
+    /** The erasure has given the segment a new name, and all checksums in a segment depend on its name. */
+    @ParameterizedTest
+    @ValueSource(strings = {"beside the newer", "without the newer", "under the newer's name"})
+    void anOlderVersionOfASegmentBringsNoErasedValueBack(String how) throws Exception {
+        try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
+            Path older = fileOfEvents(cluster, false);
+            byte[] bytes = Files.readAllBytes(older);
+            cluster.start(0);
+            cluster.erase("erased");
+            List<String> erased = cluster.read(0);
+            cluster.stop(0);
+            Path newer = cluster.filesWith(0, eventOf("kept")).getFirst();
+            if (!how.startsWith("beside")) {
+                Files.delete(newer);
+            }
+            Files.write(how.startsWith("under") ? newer : older, bytes);
+
+            if (how.startsWith("under")) {
+                startAndBackUp(cluster);
+                cluster.awaitNoRemnant(0);
+                assertThatThrownBy(() -> cluster.read(0)).isInstanceOf(RecordDamagedException.class);
+                cluster.stop(0);
+            } else {
+                cluster.start(0);
+                cluster.awaitNoRemnant(0);
+                assertThat(cluster.read(0)).isEqualTo(erased);
+                stopOnceTidy(cluster);
+            }
+
             assertThat(cluster.filesWith(0, eventOf("erased"))).isEmpty();
         }
     }
@@ -171,10 +224,10 @@ class ReturnedFilesTests {
     void theFileOfAnotherStoreIsNotTakenForTheMissingOne() throws Exception {
         Path foreign;
         try (DamagedCluster other = new DamagedCluster(directory.resolve("other"), 1)) {
-            foreign = fileOfEvents(other, 0);
+            foreign = fileOfEvents(other, true);
         }
         try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
-            Path file = fileOfEvents(cluster, VALUES_OF_A_SNAPSHOT);
+            Path file = fileOfEvents(cluster, false);
             Files.delete(file);
             startAndBackUp(cluster);
             InstanceRanges holes = cluster.holding(0).holes();
@@ -183,7 +236,7 @@ class ReturnedFilesTests {
             Files.move(foreign, file);
             cluster.start(0);
 
-            until(() -> StoreCopies.remnantsIn(cluster.data(0)).isEmpty());
+            cluster.awaitNoRemnant(0);
             assertThat(cluster.holding(0).holes()).isEqualTo(holes);
         }
     }

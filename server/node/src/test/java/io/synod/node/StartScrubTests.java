@@ -42,7 +42,7 @@ class StartScrubTests {
     private InProcessCluster cluster;
 
     @BeforeEach
-    void startWithSstFilesAndWriteAheadLogs() throws Exception {
+    void startTwice() throws Exception {
         cluster = new InProcessCluster(directory, Map.of(NodeType.REPLICA, 1));
         cluster.submit(10);
         cluster.stopAll();
@@ -69,7 +69,7 @@ class StartScrubTests {
 
     private static void flip(Path file) throws IOException {
         try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
-            long at = open.length() * 2 / 3;
+            long at = Math.min(200, open.length() * 2 / 3);
             open.seek(at);
             int sound = open.read();
             open.seek(at);
@@ -78,15 +78,15 @@ class StartScrubTests {
     }
 
     @ParameterizedTest
-    @CsvSource({".*\\.log, false", ".*\\.log, true", ".*MANIFEST.*, false", ".*CURRENT, true",
-            ".*(identity.properties|reached|retention), false"})
+    @CsvSource({".*state-a, false", ".*state-[ab], true", ".*\\.segment, true",
+            ".*(identity.properties|retention), false"})
     void whatIsStillInMemoryIsRepaired(String names, boolean deletes) throws Exception {
         Path data = directory.resolve(REPLICA);
-        try (Stream<Path> files = Files.walk(data); Logged logged = new Logged("io.synod.storage")) {
+        try (Stream<Path> files = Files.walk(data); Logged logged = new Logged("io.synod")) {
             assertThat(files.filter(file -> file.toString().matches(".*store.*") && file.toString().matches(names)))
                     .isNotEmpty().allSatisfy(deletes ? Files::delete : StartScrubTests::flip);
             assertThat(scrub()).isNull();
-            assertThat(logged.text()).containsAnyOf("anew", "from memory");
+            assertThat(logged.text()).containsAnyOf("anew", "from memory", "is replaced");
         }
         long stored = cluster.node(REPLICA).learner().store().stored();
         Path killed = BitFlips.copy(data, directory.resolve("killed"));
@@ -121,8 +121,9 @@ class StartScrubTests {
     }
 
     @Test
-    void storesThatAreWrittenFlushedAndTrimmedRaiseNoAlarm() throws Exception {
+    void storesThatAreWrittenAndTrimmedRaiseNoAlarm() throws Exception {
         try (Logged logged = new Logged("io.synod.storage");
+                Logged ofLearner = new Logged("io.synod.node.learner.segment");
                 Logged ofAcceptor = new Logged("io.synod.node.acceptor.storage")) {
             CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
                 for (int i = 0; i < 3_000; i++) {
@@ -136,7 +137,7 @@ class StartScrubTests {
                 assertThat(scrub()).isNull();
             }
             writer.get();
-            assertThat(logged.text() + ofAcceptor.text()).doesNotContain("ERROR", "WARN");
+            assertThat(logged.text() + ofLearner.text() + ofAcceptor.text()).doesNotContain("ERROR", "WARN");
         }
     }
 }

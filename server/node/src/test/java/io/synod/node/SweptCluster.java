@@ -12,7 +12,6 @@ import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.LogWatch;
 import io.synod.node.learner.log.PositionGoneException;
-import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.learner.storage.FileSearch;
@@ -31,6 +30,7 @@ import io.synod.submission.outcome.ValueOutcome;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,28 +41,25 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Options;
-import org.rocksdb.ReadOptions;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.SstFileReader;
-import org.rocksdb.SstFileReaderIterator;
 
 /**
  * A cluster that starts again and again from the files that a kill has left. Its log has events before and after a
  * trim, an erasure, a checkpoint and idempotency keys. One node is the victim, of which a test damages a file.
  *
- * <p>The victim must start, serve nothing wrong, and have the erased value in no file. It must serve everything again,
- * unless the damaged file had the only copy. In that case it must serve the events of all other files, and must not
- * delete those that the damage has left in that file. If the only copy of an instance after the newest snapshot is
- * gone, no learner can compute the state after it, so later events must only stay in the victim's files.
+ * <p>The victim must start, serve nothing wrong, and have the erased value in no file. It must serve everything again
+ * but the instances whose only records are damaged, and must not delete what the damage has left of those. If such an
+ * instance lies after the newest snapshot, no learner can compute the state after it, so later events must only stay in
+ * the victim's files.
  */
 final class SweptCluster implements AutoCloseable {
 
@@ -72,6 +69,9 @@ final class SweptCluster implements AutoCloseable {
     private static final Duration WAIT_MAX = Duration.ofSeconds(30);
     /** The index of keys is asked only for a key that is halfway out of the log's table. */
     private static final int KEYS = 35_000;
+    private static final int HEADER_BYTES = 56;
+    private static final int HEAD_BYTES = 16;
+    private static final int CHUNK_BYTES = 1_024;
 
     private final Path live;
     private final Path image;
@@ -83,6 +83,7 @@ final class SweptCluster implements AutoCloseable {
     private final Map<String, Long> events = new LinkedHashMap<>();
     private final Map<Long, List<Bytes>> log = new TreeMap<>();
     private long snapshot;
+    private long trimPoint;
     private @Nullable KeyFindings firstKey;
     private @Nullable AcceptorView acceptor;
 
@@ -100,22 +101,22 @@ final class SweptCluster implements AutoCloseable {
     /** Writes the log, and returns one of the victim's files for each kind that it has. */
     Map<String, Path> prepare() throws Exception {
         write("old-1", ERASED, "old-2");
+        nodes.endSegment(victim);
         writeKeys();
+        nodes.endSegment(victim);
         StreamErasures erasures = new StreamErasures(learner());
         var _ = erasures.erase(ERASED, null, null, _ -> {});
         events.remove(ERASED);
         until(() -> erasures.latest().complete());
         write("middle-1", "middle-2");
         for (String name : learners) {
-            writeSideFiles(nodes.node(name));
+            writeSideFiles(name);
         }
-        // A stop moves all that into SST files, and the later events stay in the write-ahead logs.
-        restart();
-        // This value gets an SST file of its own, which lies after the snapshot.
-        nodes.submit(1);
-        var _ = learner().calls().readIndexes().await(WAIT_MAX.toMillis());
+        // A stop writes the files of the indexes.
         restart();
         write("trimmed-1", "trimmed-2");
+        nodes.endSegment(victim);
+        write("trimmed-3");
         trim();
         write("new-1", "new-2");
         long last = learner().log().last();
@@ -128,6 +129,7 @@ final class SweptCluster implements AutoCloseable {
         acceptor = learners.size() > 1 ? nodes.acceptor(victim) : null;
         snapshot = learner().store().snapshots().getLast();
         BitFlips.copy(live, image);
+        trimPoint = nodes.acceptor(learners.size() > 1 ? victim : "acceptor-0").trimPoint();
         return filesByKind();
     }
 
@@ -141,7 +143,7 @@ final class SweptCluster implements AutoCloseable {
         return nodes.node(victim).learner();
     }
 
-    /** An event fills a block of an SST file, and no border of blocks can hide its marker. */
+    /** No border between two chunks of a record can hide the marker of an event. */
     private static String eventOf(String stream) {
         return markerOf(stream).repeat(250);
     }
@@ -170,18 +172,16 @@ final class SweptCluster implements AutoCloseable {
         }
     }
 
-    private static void writeSideFiles(ServerNode node) throws Exception {
-        LearnerPart learner = node.learner();
+    private void writeSideFiles(String name) throws Exception {
+        LearnerPart learner = nodes.node(name).learner();
         long last = learner.calls().readIndexes().await(WAIT_MAX.toMillis()).instance();
-        assertThat(node.loop().execute(learner.role()::takeSnapshot)).isTrue();
-        until(() -> learner.store().snapshots().stream().anyMatch(instance -> instance >= last));
+        nodes.snapshot(name);
         var _ = learner.calls().checkpoints().put(CHECKPOINT, last, null,
                 _ -> new ByteArrayInputStream(eventOf(CHECKPOINT).getBytes(StandardCharsets.UTF_8)));
         Objects.requireNonNull(learner.checkpoints()).delete("former", last);
         // Only a cut would make the learner write this file.
         new OriginsFile(learner.copies().directory()).write(learner.log().logId(), learner.log().origins().toBytes());
-        var _ = learner.backups().take("nightly", false);
-        learner.backups().release("nightly");
+        nodes.endSegment(name);
         scrub(learner);
     }
 
@@ -207,11 +207,12 @@ final class SweptCluster implements AutoCloseable {
         Map<String, Path> kinds = new TreeMap<>();
         try (Stream<Path> files = Files.walk(image.resolve(victim))) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                String kind = victim + "/" + image.resolve(victim).relativize(file).toString().replaceAll("\\d+", "N");
+                String kind = victim + "/" + image.resolve(victim).relativize(file).toString()
+                        .replaceAll("\\d+-\\d+-[0-9a-f]{16}|\\d+", "N");
                 if (isSpare(file)) {
                     continue;
                 }
-                kinds.put(isSstFile(file) ? kind + ":" + contentOf(file) : kind,
+                kinds.put(isSegment(file) ? kind + ":" + contentOf(file) : kind,
                         live.resolve(image.relativize(file)));
             }
         }
@@ -224,15 +225,14 @@ final class SweptCluster implements AutoCloseable {
                 && Arrays.equals(Files.readAllBytes(file), new byte[(int) Files.size(file)]);
     }
 
-    private static boolean isSstFile(Path file) {
-        return file.toString().matches(".*engine.\\d+\\.sst");
+    private static boolean isSegment(Path file) {
+        return file.toString().endsWith(".segment");
     }
 
-    /** An SST file has the name of its column family. */
+    /** Names a segment by its last event. */
     private String contentOf(Path file) throws IOException {
-        String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
-        return Stream.concat(eventsIn(file).stream().map(stream -> stream.substring(0, stream.indexOf('-'))),
-                Stream.of("snapshots", "default").filter(bytes::contains)).findFirst().orElse("other");
+        return eventsIn(file).reversed().stream().map(stream -> stream.substring(0, stream.indexOf('-'))).findFirst()
+                .orElse("other");
     }
 
     private List<String> eventsIn(Path file) throws IOException {
@@ -252,12 +252,11 @@ final class SweptCluster implements AutoCloseable {
         boolean isAlone = learners.size() == 1;
         Path whole = image.resolve(live.relativize(damaged));
         List<String> atRisk = isAlone ? eventsIn(whole) : List.of();
-        // Flushes come at any time, so an SST file may have only keyed values or the erasure.
-        boolean mayLose = !atRisk.isEmpty() || isAlone && isSstFile(whole) && contentOf(whole).equals("other");
-        long replayable = mayLose && isSstFile(whole) && lastKeyOf(whole) > snapshot ? snapshot : Long.MAX_VALUE;
-        Collection<Long> due = !mayLose ? log.keySet() : events.keySet().stream()
-                .filter(stream -> !atRisk.contains(stream)).map(this::instanceOf).filter(at -> at <= replayable)
-                .toList();
+        NavigableSet<Long> lost = isAlone && isSegment(whole) ? damagedIn(whole, damaged).headSet(trimPoint, true)
+                : new TreeSet<>();
+        boolean mayLose = !lost.isEmpty();
+        long unreplayable = Objects.requireNonNullElse(lost.higher(snapshot), Long.MAX_VALUE);
+        List<Long> due = log.keySet().stream().filter(at -> at < unreplayable && !lost.contains(at)).toList();
         List<String> left = eventsIn(damaged);
         members.forEach(nodes::start);
         requireServed(due);
@@ -287,16 +286,19 @@ final class SweptCluster implements AutoCloseable {
         return outcome;
     }
 
-    private static long lastKeyOf(Path file) throws RocksDBException {
-        try (Options options = new Options();
-                ReadOptions reading = new ReadOptions();
-                SstFileReader reader = new SstFileReader(options)) {
-            reader.open(file.toString());
-            try (SstFileReaderIterator records = reader.newIterator(reading)) {
-                records.seekToLast();
-                return LogRecords.number(records.key());
+    /** Returns the instances whose records differ in two versions of a segment, by the layout in the protocol. */
+    private static NavigableSet<Long> damagedIn(Path whole, Path damaged) throws IOException {
+        ByteBuffer sound = ByteBuffer.wrap(Files.readAllBytes(whole));
+        byte[] left = Files.exists(damaged) ? Files.readAllBytes(damaged) : new byte[0];
+        NavigableSet<Long> instances = new TreeSet<>();
+        for (int at = HEADER_BYTES, end; at < sound.limit() && sound.getLong(at) > 0; at = end) {
+            int length = sound.getInt(at + Long.BYTES) & Integer.MAX_VALUE;
+            end = at + HEAD_BYTES + length + Integer.BYTES * Math.ceilDiv(length, CHUNK_BYTES);
+            if (end > left.length || !Arrays.equals(sound.array(), at, end, left, at, end)) {
+                instances.add(sound.getLong(at));
             }
         }
+        return instances;
     }
 
     private long instanceOf(String stream) {

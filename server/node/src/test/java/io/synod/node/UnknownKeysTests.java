@@ -4,14 +4,13 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.file.StoreFiles;
-import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.index.KeyIndex;
+import io.synod.node.learner.storage.FileSearch;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.stream.KeyFindings;
-import io.synod.storage.EngineFiles;
 import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -82,12 +81,10 @@ class UnknownKeysTests {
             Path data = directory.resolve(LEARNER).resolve("learner");
             writeKeys(cluster);
             // After a snapshot, a start does not go back to the hole.
-            LearnerPart learner = cluster.node(LEARNER).learner();
-            assertThat(cluster.node(LEARNER).loop().execute(learner.role()::takeSnapshot)).isTrue();
-            until(() -> !learner.store().snapshots().isEmpty());
+            cluster.snapshot(LEARNER);
             cluster.stop(LEARNER);
             StoreFiles.deleteTree(data.resolve(KeyIndex.DIRECTORY));
-            for (Path file : EngineFiles.files(data.resolve("store/engine"), ".sst")) {
+            for (Path file : FileSearch.inLog(data, ".segment")) {
                 String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
                 Files.writeString(file, bytes.replace("pay:0", "pay:?"), StandardCharsets.ISO_8859_1);
             }

@@ -18,7 +18,7 @@ class CheckedFilesTests {
         Path store = Files.createDirectory(directory.resolve("store"));
         Path file = store.resolve(CheckedFiles.FILE);
         CheckedFiles checked = new CheckedFiles(store);
-        var written = Map.of("store/engine/000007.sst", new CheckedFiles.Checked(new FileSum(12, "a1".repeat(32)), 34));
+        var written = Map.of("store/log/7.segment", new CheckedFiles.Checked(new FileSum(12, "a1".repeat(32)), 34));
         checked.write(written);
         assertThat(FileKind.of(directory, file)).isEqualTo(FileKind.CHECKED_FILES);
         assertThat(checked.read()).isEqualTo(written);

@@ -84,7 +84,7 @@ class BackupOffersTests {
         verify(checkpoints).linkForBackup(any(), anyLong());
         assertThat(manifest.files()).isNotEmpty().allSatisfy(file -> assertThat(file.sha256())
                 .isEqualTo(FileSum.of(Objects.requireNonNull(backups.file("one", file.path()))).sha256()));
-        assertThat(backups.file("one", copies.directory().resolve("store/synced").toString())).isNull();
+        assertThat(backups.file("one", copies.directory().resolve("store/log/synced").toString())).isNull();
         Path file = backups.file("one", manifest.files().getFirst().path());
         backups.release("one");
         assertThat(file).doesNotExist();
@@ -111,14 +111,17 @@ class BackupOffersTests {
 
     @Test
     void aDamagedFileIsFoundByTheNextCopyOrWhenItIsFetched() throws Exception {
-        Path file = Files.setLastModifiedTime(StoreRig.file(copies.directory(), ".sst"), FileTime.fromMillis(10_000));
+        // The first copy ends the segment.
+        var _ = backups.take("one", false);
+        Path file = StoreRig.file(copies.directory(), ".segment");
+        Files.setLastModifiedTime(file, FileTime.fromMillis(10_000));
         assertThat(isChosenForTheNextCheck(file)).isTrue();
         assertThat(isChosenForTheNextCheck(file)).isFalse();
         var _ = backups.take("another", false);
         TableRig.flip(file, Files.size(file) / 2, 0);
         Files.setLastModifiedTime(file, FileTime.fromMillis(10_000));
 
-        assertThatThrownBy(() -> backups.file("one", "store/engine/" + file.getFileName()))
+        assertThatThrownBy(() -> backups.file("one", "store/log/" + file.getFileName()))
                 .hasMessageContaining("stored cannot be read");
         assertThatThrownBy(() -> backups.take("one", false)).hasMessageContaining("stored cannot be read");
         verify(inspection).checkSoon();

@@ -118,7 +118,7 @@ class ContinuedStoreTests {
     @Test
     void whatEarlierStartsLeftIsNotInTheWay() throws IOException {
         store(30);
-        Files.createDirectories(directory.resolve("set-aside.forming/learner/store/engine"));
+        Files.createDirectories(directory.resolve("set-aside.forming/learner/store/log"));
         Files.createDirectories(directory.resolve("set-aside-000000000000f00d-30/learner"));
         try (DurableLearnerStore store = continued(directory, 15)) {
             store.recover();

@@ -50,7 +50,7 @@ class CopyCheckTests {
 
     @Test
     void aFlippedBitInTheMiddleOfTheLogIsFound() throws IOException {
-        Path file = StoreRig.file(copy(), ".sst");
+        Path file = StoreRig.file(copy(), ".segment");
         StoreRig.flipBit(file, Files.size(file) / 2);
         assertThatThrownBy(() -> CopyCheck.read(copy())).isInstanceOf(IOException.class)
                 .hasMessageContaining(file.getFileName().toString());
@@ -58,10 +58,11 @@ class CopyCheckTests {
 
     @Test
     void aMissingFileIsFound() throws IOException {
-        Path file = StoreRig.file(copy(), ".sst");
+        Path file = StoreRig.file(copy(), ".segment");
         Files.delete(file);
+
         assertThatThrownBy(() -> CopyCheck.read(copy())).isInstanceOf(IOException.class)
-                .hasMessageContaining(file.getFileName().toString());
+                .hasMessageContaining("no file has instances 1 to 100");
     }
 
     @Test

@@ -35,7 +35,7 @@ class CopyReaderTests {
 
     /** Leaves a remnant with the instances 3 to 8, snapshots at 2, 5 and 6, and an unfinished erasure at 6. */
     @BeforeEach
-    void write() throws IOException {
+    void write() throws Exception {
         remnant = data.resolve("remnant-1");
         try (TableRig rig = new TableRig(remnant.resolve("store"))) {
             rig.append(8);
@@ -43,6 +43,7 @@ class CopyReaderTests {
                 rig.commit(new LogChange.SnapshotTaken(TableRig.snapshot(at), TableRig.MARK));
             }
             rig.commit(new LogChange.Cut(2), new LogChange.ErasureBegun(6, Bytes.ofUtf8("erasures")));
+            rig.table.purge();
             written = rig.instances(3, 8);
         }
         Files.write(remnant.resolve("store").resolve(StoreDirectory.IDENTITY), TableRig.IDENTITY.toLines());
@@ -61,7 +62,7 @@ class CopyReaderTests {
     }
 
     @Test
-    void aSalvagedRemnantDelaysAllItsErasuresUntilItIsDeleted() throws IOException {
+    void aRemnantWithoutAStateDelaysAllItsErasuresUntilItIsDeleted() throws IOException {
         Files.delete(remnant.resolve("store/log/state-a"));
         Files.delete(remnant.resolve("store/log/state-b"));
         Files.delete(remnant.resolve("store").resolve(StoreDirectory.IDENTITY));

@@ -9,6 +9,8 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.output.LearnerStopped;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
+import io.synod.node.BitFlips;
+import io.synod.node.FileKind;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.segment.LogTable;
@@ -18,7 +20,7 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.retention.Retention;
 import io.synod.runtime.thread.Scheduler;
-import io.synod.storage.DiskFullException;
+import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
@@ -27,11 +29,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -304,14 +309,14 @@ class DurableLearnerStoreTests {
         }
     }
 
-    /** Returns what a store held of which a bit in the middle of its only table has flipped since. */
+    /** Returns what a store held of which a bit in the middle of its only segment has flipped since. */
     private List<Delivered> storeWithAFlippedBit() throws Exception {
         List<Delivered> delivered;
         try (StoreRig rig = StoreRig.open(directory())) {
             delivered = rig.append(200, 500);
             rig.snapshot();
         }
-        Path file = StoreRig.file(directory(), ".sst");
+        Path file = StoreRig.file(directory(), ".segment");
         StoreRig.flipBit(file, Files.size(file) / 2);
         return delivered;
     }
@@ -345,7 +350,7 @@ class DurableLearnerStoreTests {
     @Test
     void whatAReaderFindsDamagedIsRememberedAndTheStoreGoesOn() throws Exception {
         List<Delivered> delivered = storeWithAFlippedBit();
-        Path file = StoreRig.file(directory(), ".sst");
+        Path file = StoreRig.file(directory(), ".segment");
         StoreDamage damage;
         try (StoreRig rig = StoreRig.open(directory())) {
             assertThat(rig.recovered.damage()).isNull();
@@ -359,7 +364,7 @@ class DurableLearnerStoreTests {
                     assertThat(e).hasMessageContaining(file.getFileName().toString()).hasMessageContaining("offset");
                 }
             }
-            assertThat(lost).isNotEmpty().hasSizeLessThan(50);
+            assertThat(lost).hasSize(1);
             damage = Objects.requireNonNull(rig.store.damage());
             assertThat(damage.first()).isEqualTo(lost.getFirst());
             assertThat(damage.last()).isEqualTo(lost.getLast());
@@ -420,28 +425,31 @@ class DurableLearnerStoreTests {
         }
     }
 
-    /** F03: the last commit was under way, and its bytes are there in part. If it was synced, they were damaged. */
+    /** F03: the last commit was under way, and its bytes are there in part. If it was synced, a remnant keeps them. */
     @Test
     void aTornTailIsCutAndTheStoreGoesOn() throws IOException {
         try (StoreRig rig = StoreRig.open(directory())) {
             rig.append(20, 100);
             rig.settle();
-            long before = Files.size(StoreRig.file(directory(), ".log"));
+            long before = Files.size(StoreRig.file(directory(), ".segment"));
             rig.append(100_000);
             rig.settle();
-            long after = Files.size(StoreRig.file(directory(), ".log"));
+            long after = Files.size(StoreRig.file(directory(), ".segment"));
             for (long end : new long[] {before + 1, before + 50, (before + after) / 2, after - 1}) {
                 Path damaged = StoreRig.copy(directory(), temporary.resolve("damaged-" + end));
                 Path torn = StoreRig.copy(directory(), temporary.resolve("torn-" + end));
                 StoreRig.forgetSync(torn);
-                byte[] bytes = Files.readAllBytes(StoreRig.file(torn, ".log"));
-                Files.write(StoreRig.file(torn, ".log"), Arrays.copyOf(bytes, (int) end));
-                Files.write(StoreRig.file(damaged, ".log"), Arrays.copyOf(bytes, (int) end));
-                assertThatThrownBy(() -> StoreRig.open(damaged)).isInstanceOf(StoreUnusableException.class)
-                        .hasMessageContaining("was durable and cannot be read");
+                byte[] bytes = Files.readAllBytes(StoreRig.file(torn, ".segment"));
+                Files.write(StoreRig.file(torn, ".segment"), Arrays.copyOf(bytes, (int) end));
+                Files.write(StoreRig.file(damaged, ".segment"), Arrays.copyOf(bytes, (int) end));
+                try (StoreRig again = StoreRig.open(damaged)) {
+                    assertThat(again.state.position()).isEqualTo(20);
+                    assertThat(StoreCopies.remnantsIn(damaged)).isNotEmpty();
+                }
                 for (int run = 0; run < 3; run++) {
                     try (StoreRig again = StoreRig.open(torn)) {
                         assertThat(again.state.position()).isEqualTo(20 + run);
+                        assertThat(StoreCopies.remnantsIn(torn)).isEmpty();
                         again.append(10);
                         again.settle();
                     }
@@ -450,25 +458,92 @@ class DurableLearnerStoreTests {
         }
     }
 
-    /** F04: in the write-ahead log, wherever it is but in the last commit. */
+    /** K11, G4: one flipped bit in a killed store costs at most the record that it is in. */
     @Test
-    void aFlippedBitInTheMiddleRefusesEveryStart() throws IOException {
+    void noFlippedBitKeepsAStoreFromStartingOrCostsASecondInstance() throws IOException {
+        List<Delivered> delivered;
+        Path killed = temporary.resolve("killed");
+        try (StoreRig rig = StoreRig.openQuick(directory(), StoreRig.ALL)) {
+            delivered = rig.append(20, 500);
+            rig.snapshot();
+            rig.settle().store.copyTo(temporary.resolve("ends-the-segment"));
+            delivered.addAll(rig.append(20, 500));
+            rig.settle();
+            StoreRig.copy(directory(), killed);
+        }
+        BitFlips flips = new BitFlips(killed, flip -> {
+            try (StoreRig rig = StoreRig.open(flip.directory())) {
+                Set<Delivered> left = new HashSet<>(inRemnants(flip.directory()));
+                delivered.forEach(one -> left.add(readOrNull(rig, one.instance())));
+                left.remove(null);
+
+                assertThat(left).isSubsetOf(delivered)
+                        .hasSizeGreaterThanOrEqualTo(flip.kind() == FileKind.LOG_SEGMENT ? 39 : 40);
+                assertThat(rig.recovered.storageId()).isEqualTo(StoreRig.STORAGE);
+            }
+        });
+        flips.inEach(FileKind.OF_A_LEARNER);
+        flips.at(killed.resolve("store/log/state-a"), 0, 8 * 100);
+    }
+
+    private static @Nullable Delivered readOrNull(StoreRig rig, long instance) {
+        try {
+            return rig.store.read(instance);
+        } catch (RecordDamagedException _) {
+            return null;
+        }
+    }
+
+    private static List<Delivered> inRemnants(Path data) throws IOException {
+        List<Delivered> found = new ArrayList<>();
+        for (Path remnant : StoreCopies.remnantsIn(data)) {
+            try (CopyReader copy = CopyReader.open(remnant, StoreRig.LOG, null)) {
+                LongStream.rangeClosed(1, copy.holding().last()).mapToObj(copy::read).filter(Objects::nonNull)
+                        .forEach(found::add);
+            }
+        }
+        return found;
+    }
+
+    @Test
+    void theIdentityIsWrittenAnewWhereverItIsDamaged() throws IOException {
+        StoreRig.open(directory()).close();
+        Path file = directory().resolve("store").resolve(StoreDirectory.IDENTITY);
+        byte[] sound = Files.readAllBytes(file);
+        for (int at = 0; at < sound.length; at++) {
+            TableRig.flip(file, at, at % Byte.SIZE);
+            try (StoreDirectory opened = LearnerStart.open(directory(), StoreRig.identity("test", 0))) {
+                assertThat(opened.identity()).isEqualTo(StoreRig.identity("test", 0));
+            }
+            assertThat(file).as("after a flip at %s", at).hasBinaryContent(sound);
+        }
+    }
+
+    /** K11: without a state nobody knows which erasures the files lack, so they give their instances as a remnant. */
+    @Test
+    void aStoreThatHasLostBothStatesBeginsAgainAndKeepsAllInARemnant() throws IOException {
+        List<Delivered> delivered;
+        LearnerSnapshot snapshot;
         try (StoreRig rig = StoreRig.open(directory())) {
-            for (int i = 0; i < 12; i++) {
-                rig.append(4, 2_000);
-                rig.settle();
+            delivered = rig.append(10, 100);
+            snapshot = rig.snapshot();
+            delivered.addAll(rig.append(10, 100));
+        }
+        Files.delete(directory().resolve("store/log/state-a"));
+        StoreRig.flipBit(directory().resolve("store/log/state-b"), 20);
+        assertThatThrownBy(() -> StoreRig.open(directory(), StoreRig.identity("test", 1)))
+                .hasMessageContaining("holds the store of learner 0");
+
+        for (int start = 0; start < 2; start++) {
+            try (StoreRig rig = StoreRig.open(directory())) {
+                assertThat(rig.recovered.logId()).isEqualTo(StoreRig.LOG);
+                assertThat(rig.state.position()).isZero();
             }
-            long length = Files.size(StoreRig.file(directory(), ".log"));
-            for (int part = 0; part < 10; part++) {
-                long offset = 400 + part * (length - 20_000) / 10;
-                Path flipped = StoreRig.copy(directory(), temporary.resolve("flipped-" + offset));
-                StoreRig.flipBit(StoreRig.file(flipped, ".log"), offset);
-                for (int start = 0; start < 2; start++) {
-                    assertThatThrownBy(() -> StoreRig.open(flipped)).as("bit at %s, start %s", offset, start)
-                            .isInstanceOf(StoreUnusableException.class)
-                            .hasMessageContaining("the store in " + flipped + " is damaged");
-                }
-            }
+            assertThat(inRemnants(directory())).isEqualTo(delivered);
+        }
+        try (CopyReader remnant = CopyReader.open(directory().resolve("remnant-1"), StoreRig.LOG, null)) {
+            assertThat(remnant.erasedThrough()).isZero();
+            assertThat(remnant.snapshotToBeginAt()).isEqualTo(snapshot);
         }
     }
 
@@ -476,20 +551,19 @@ class DurableLearnerStoreTests {
      * K11: a store goes back to what it can replay, and everything sound after that stays in its remnant.
      */
     @Test
-    void aFlippedBitInTheReplayedPartCostsOnlyItsBlock() throws IOException {
+    void aFlippedBitInTheReplayedPartCostsOnlyItsRecord() throws IOException {
         List<Delivered> delivered;
         try (StoreRig rig = StoreRig.open(directory())) {
             delivered = rig.append(200, 500);
         }
-        Path file = StoreRig.file(directory(), ".sst");
+        Path file = StoreRig.file(directory(), ".segment");
         for (int part = 1; part < 10; part++) {
             Path flipped = StoreRig.copy(directory(), temporary.resolve("flipped-" + part));
             StoreRig.flipBit(flipped.resolve(directory().relativize(file).toString()), part * Files.size(file) / 10);
             try (StoreRig rig = StoreRig.open(flipped);
                     CopyReader remnant =
-                            CopyReader.open(StoreCopies.remnantsIn(flipped).getFirst(), StoreRig.LOG,
-                                    null)) {
-                assertThat(delivered).filteredOn(one -> !one.equals(remnant.read(one.instance()))).hasSizeBetween(1, 9);
+                            CopyReader.open(StoreCopies.remnantsIn(flipped).getFirst(), StoreRig.LOG, null)) {
+                assertThat(delivered).filteredOn(one -> !one.equals(remnant.read(one.instance()))).hasSize(1);
                 assertThat(rig.state.position()).isEqualTo(remnant.holding().holes().first() - 1);
             }
         }
@@ -509,9 +583,9 @@ class DurableLearnerStoreTests {
                         + " 'theirs'");
     }
 
-    /** F05: nothing is stored any more, that is told until it is taken, and the store is refused. */
+    /** F05, G6: nothing is stored any more, and that is told until it is taken. The next start goes on. */
     @Test
-    void afterACommitThatFailedNothingIsStoredAndTheStoreIsRefused() throws InterruptedException {
+    void afterACommitThatFailedNothingIsStoredUntilTheNextStart() throws InterruptedException {
         try (StoreRig rig = StoreRig.open(directory(), new FailingLogTable(2, new IOException("EIO")))) {
             // Only one, since of several the first may have its own commit.
             rig.append(1, 10);
@@ -522,19 +596,6 @@ class DurableLearnerStoreTests {
             assertThat(rig.store.failure()).contains("EIO");
             assertThat(rig.store.flush(Duration.ofSeconds(20))).isFalse();
             rig.append(5, 10);
-        }
-        assertThatThrownBy(() -> StoreRig.open(directory())).isInstanceOf(StoreUnusableException.class)
-                .hasMessageContaining("must not be used any more: a commit failed: java.io.IOException: EIO");
-    }
-
-    /** F06: what found no room puts nothing in doubt that was stored. */
-    @Test
-    void afterAFullDiskTheNextStartGoesOn() throws InterruptedException {
-        try (StoreRig rig = StoreRig.open(directory(), new FailingLogTable(2, new DiskFullException("no space", new IOException())))) {
-            rig.append(1, 10);
-            rig.settle();
-            rig.append(5, 10);
-            rig.awaitFailure();
         }
         try (StoreRig rig = StoreRig.open(directory())) {
             assertThat(rig.state.position()).isEqualTo(1);

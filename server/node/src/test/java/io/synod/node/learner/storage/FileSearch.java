@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Searches the bytes of a store's files, as someone with its disk could. The engines compress nothing. */
+/** Searches the bytes of a store's files, as someone with its disk could. No store compresses anything. */
 public final class FileSearch {
 
     private FileSearch() {}
@@ -30,6 +30,13 @@ public final class FileSearch {
                 }
             }
             return found.build().toList();
+        }
+    }
+
+    /** Returns the files in the log of a learner's data directory whose names end like this, in their order. */
+    public static List<Path> inLog(Path data, String suffix) throws IOException {
+        try (Stream<Path> files = Files.list(data.resolve("store/log"))) {
+            return files.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
         }
     }
 

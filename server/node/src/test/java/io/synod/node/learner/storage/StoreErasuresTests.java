@@ -3,8 +3,13 @@ package io.synod.node.learner.storage;
 import static io.synod.node.learner.storage.FileSearch.filled;
 import static io.synod.node.learner.storage.FileSearch.holding;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.anyList;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
 
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
@@ -13,12 +18,14 @@ import io.synod.node.learner.segment.LogTable;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.thread.Scheduler;
-import io.synod.storage.DiskFullException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,7 +89,8 @@ class StoreErasuresTests {
             appendErasure(rig);
         }
         try (DurableLearnerStore store = new DurableLearnerStore(directory(), StoreRig.identity("test", 0),
-                () -> StoreRig.ALL, _ -> {}, new Continuation(StoreRig.LOG, 5), LogTable.Opener.SEGMENTS, Scheduler.SYSTEM)) {
+                () -> StoreRig.ALL, _ -> {}, new Continuation(StoreRig.LOG, 5), LogTable.Opener.SEGMENTS,
+                Scheduler.SYSTEM)) {
             var unused = store.recover();
             assertThat(store.unfinishedErasures()).containsOnlyKeys(5L);
         }
@@ -124,8 +132,48 @@ class StoreErasuresTests {
     }
 
     @Test
+    void commitsGoOnDuringARewriteAndCloseEndsIt() throws Exception {
+        CountDownLatch inRewrite = new CountDownLatch(1);
+        CountDownLatch stopped = new CountDownLatch(1);
+        StoreRig rig = StoreRig.open(directory(), (path, identity, owner) -> {
+            LogTable real = LogTable.Opener.SEGMENTS.open(path, identity, owner);
+            LogTable table = mock(LogTable.class, delegatesTo(real));
+            assertThatCode(() -> doAnswer(call -> {
+                inRewrite.countDown();
+                stopped.await();
+                real.rewrite(call.<List<Delivered>>getArgument(0));
+                return null;
+            }).when(table).rewrite(anyList())).doesNotThrowAnyException();
+            doAnswer(_ -> {
+                real.stopUpkeep();
+                stopped.countDown();
+                return null;
+            }).when(table).stopUpkeep();
+            return table;
+        });
+        FutureTask<Boolean> rewrite = new FutureTask<>(() -> {
+            rig.store.rewrite(List.of(new Delivered(4, Bytes.wrap(filled("-", 100)), List.of())));
+            return true;
+        });
+        try (rig) {
+            rig.append(4, 100);
+            appendErasure(rig);
+            new Thread(rewrite).start();
+            assertThat(inRewrite.await(20, TimeUnit.SECONDS)).isTrue();
+            rig.append(4, 100);
+            rig.settle();
+        }
+
+        assertThatThrownBy(rewrite::get).cause().isInstanceOf(IOException.class).hasMessageContaining("closed");
+        try (StoreRig again = StoreRig.open(directory())) {
+            assertThat(again.store.stored()).isEqualTo(9);
+            assertThat(again.store.unfinishedErasures()).containsOnlyKeys(5L);
+        }
+    }
+
+    @Test
     void aFailedCommitFailsThePurgeAndKeepsTheNote() {
-        try (StoreRig rig = StoreRig.open(directory(), new FailingLogTable(4, new DiskFullException("full", new IOException())))) {
+        try (StoreRig rig = StoreRig.open(directory(), new FailingLogTable(4, new IOException("EIO")))) {
             rig.append(1, 100);
             rig.settle();
             rig.store.beginErasure(1, NOTE);

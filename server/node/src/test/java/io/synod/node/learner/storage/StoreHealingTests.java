@@ -94,7 +94,7 @@ class StoreHealingTests {
     }
 
     @Test
-    void anErasureGetsAnInstanceOrItsDamagedBytesLeaveTheEngine() throws Exception {
+    void anErasureGetsAnInstanceOrItsDamagedBytesLeaveTheLog() throws Exception {
         rig.flip(rig.marker(8));
 
         assertThat(healing.readOrDrop(7)).isEqualTo(rig.instances(7, 7).getFirst());
