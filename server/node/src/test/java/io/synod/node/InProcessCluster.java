@@ -53,7 +53,7 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** How many values are under way at most. */
     private static final int OUTSTANDING = 256;
-    private static final Duration WAIT_MAX = Duration.ofSeconds(60);
+    private static final Duration WAIT_MAX = Duration.ofSeconds(12);
     /**
      * A node's port is unbound before the node starts and while it is stopped. So each JVM of the tests has ports of
      * its own, below those that the system gives to a socket that asks for any.

@@ -66,6 +66,21 @@ class StoreErasuresTests {
         }
     }
 
+    /** A note has the whole batch of its erasure, and so may have values that the erasure removes. */
+    @Test
+    void aPurgeLeavesNoByteOfALargeNote() throws Exception {
+        try (StoreRig rig = StoreRig.openQuick(directory(), StoreRig.ALL)) {
+            rig.store.beginErasure(1, Bytes.wrap(filled("<a value>", 20_000)));
+            rig.append(100);
+            rig.settle();
+            assertThat(holding(directory(), "<a value>")).isNotEmpty();
+
+            rig.store.purge(1);
+
+            assertThat(holding(directory(), "<a value>")).isEmpty();
+        }
+    }
+
     @Test
     void aNoteWhoseInstanceWasNotStoredNeverComesBack() {
         try (StoreRig rig = StoreRig.open(directory())) {

@@ -9,7 +9,9 @@ import static org.mockito.Mockito.mock;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogCopy;
 import io.synod.node.learner.segment.LogTable;
+import io.synod.node.learner.segment.SegmentedCopy;
 import io.synod.node.policy.retention.RetainedLog;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hole is known for as long as its instances cannot be read, and only what is lacking is filled or dropped. */
 @Timeout(60)
@@ -102,6 +106,34 @@ class StoreHealingTests {
         assertThat(FileSearch.holding(rig.directory, rig.marker(8))).isEmpty();
     }
 
+    /** A start and a scrub both scan a segment, and so learn only the places of its sound records. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anErasureAlsoDropsTheDamagedBytesThatAScanHasPassed(boolean isFilledAfterwards) throws Exception {
+        rig.flip(rig.marker(6));
+        rig.restart();
+        if (isFilledAfterwards) {
+            var _ = rig.appendFile(1);
+            rig.append(1);
+            rig.restart();
+        }
+        records.open(rig.table);
+
+        assertThat(healing.readOrDrop(6)).isNull();
+        assertThat(FileSearch.holding(rig.directory, rig.marker(6))).isEmpty();
+    }
+
+    @Test
+    void aRemnantAnswersForTheDamagedEndOfItsSegment() throws Exception {
+        rig.flip(rig.marker(9));
+
+        assertThat(healing.readOrDrop(9)).isNull();
+
+        try (LogCopy remnant = SegmentedCopy.open(rig.remnants.getFirst())) {
+            assertThat(remnant.load().last()).isEqualTo(9);
+        }
+    }
+
     @Test
     void theLogGrowsBackwardsOnlyByAdjoiningInstancesAndKnownHoles() throws Exception {
         assertThat(healing.fill(rig.instances(2, 3))).isFalse();
@@ -155,7 +187,7 @@ class StoreHealingTests {
 
     @Test
     void aCommitThatIsUnderWayDeletesNoInstanceThatIsPutBack() throws Exception {
-        handed.add(new LogChange.Replaced(TableRig.snapshot(4), TableRig.MARK));
+        handed.add(new LogChange.Cut(4));
 
         assertThat(healing.fill(rig.instances(3, 4))).isTrue();
         rig.requireRecords(3, 9);
