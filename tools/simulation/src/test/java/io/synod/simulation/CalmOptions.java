@@ -78,7 +78,7 @@ public final class CalmOptions {
                 it.learnerWindow(), it.trimQuorum(), trimMin, 0, it.allTrim(), it.trimSlack(), it.tight(),
                 it.learnerMemory(), it.excludeNanos(), it.snapshotInstances(), it.sealed(), keeping);
         return new Options(base.seed(), base.mix(), base.faultyNanos(), cluster, base.network(),
-                base.disk(), base.faults(), new LearnerFaultOptions(0, 0, 0, 0, 0, history), base.load(),
+                base.disk(), base.faults(), new LearnerFaultOptions(0, 0, 0, 0, 0, 0, 0, history), base.load(),
                 base.members(),
                 ApplicationOptions.NONE);
     }

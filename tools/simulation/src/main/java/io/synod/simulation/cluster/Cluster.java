@@ -582,22 +582,19 @@ public final class Cluster implements MembersOperator.Machines, HostObserver, Ho
                 crash(host, false, 0);
             }
             if (host.isLearner() && !learnerStores.isWell(host.id())) {
-                replaceLearnerStore(host);
+                stopForOwnStore(host);
             }
             host.heal();
             boot(host);
         }
     }
 
-    /**
-     * An operator stops a node whose learner's store has failed or is of another log, and replaces that
-     * store.
-     */
-    private void replaceLearnerStore(Host host) {
+    /** An operator stops a node whose learner's store has failed or is another log's, to start it on its own store. */
+    private void stopForOwnStore(Host host) {
         if (host.isUp()) {
             stop(host, 0);
         }
-        learnerStores.replace(host.id());
+        learnerStores.giveBack(host.id());
     }
 
     public void restUsers() {

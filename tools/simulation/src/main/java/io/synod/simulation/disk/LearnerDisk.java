@@ -4,17 +4,24 @@ import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
 import io.synod.file.StoreFiles;
+import io.synod.simulation.disk.SimulatedFileSystem.Operation;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.LogRecords;
+import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogOwner;
+import io.synod.node.learner.segment.LogTable;
+import io.synod.node.learner.segment.SegmentedLog;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
-import io.synod.protocol.InstanceRanges.Range;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.VirtualDisk;
+import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
+import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,74 +29,87 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A learner's data directory, which outlives the learner's process. The directory of a table has one file, with the
- * number under which this object keeps the table's records, so the records follow when the product moves a directory.
+ * A learner's data directory, which outlives the learner's process. Each has a file system of its own, so that a fault
+ * meets only its files.
  */
 public final class LearnerDisk {
 
-    private static final String TABLE = "table";
-    private static final String ENGINE = "engine";
+    /** A commit that only appends takes two steps, and a rewrite or a start a few dozen. */
+    private static final int STEPS_MAX = 40;
+    private static final int FREE_BYTES_MAX = 200;
 
+    private final SimulatedFileSystem fileSystem = new SimulatedFileSystem();
     private final Path directory;
     private final VirtualDisk device;
-    /** The first table is that of the store. The others are copies. */
-    private final List<LogFiles> tables = new ArrayList<>(List.of(new LogFiles()));
+    private final Versions versions = new Versions();
+    private final StoredLog table;
+    private final FileFaults faults;
     private final Map<Path, NavigableMap<byte[], byte[]>> indexes = new TreeMap<>();
+
     /** The checkpoints in which a bit has flipped. Nobody knows that until they are read. */
     private final Set<Checkpoint> damagedCheckpoints = new HashSet<>();
-    /** The tables of the remnants that the last start has found or made, by directory. */
-    private final Map<Path, LogFiles> remnants = new TreeMap<>();
-    private final Set<LearnerDisk> mounted = new LinkedHashSet<>();
-    private boolean hasFailed;
-    private boolean isFull;
 
-    /** @param directory a path that does not exist yet, in a {@link SimulatedFileSystem} */
-    public LearnerDisk(Path directory, VirtualDisk device) {
-        this.directory = directory;
+    /** The logs of the remnants, by directory. */
+    private final Map<Path, StoredLog> remnants = new TreeMap<>();
+    private boolean hasNewRemnant;
+
+    /** Whether the next commit may also mend what a fault has done, or drop what a start could not read. */
+    private boolean mayCommitMend;
+    private @Nullable LongConsumer onRareChange;
+    private boolean hasFailed;
+
+    /** Whether a start is under way that is to meet a fault. */
+    private boolean isArmed;
+
+    public LearnerDisk(String name, VirtualDisk device) {
+        this.directory = fileSystem.getPath("/", name);
         this.device = device;
+        this.table = logIn(directory);
+        this.faults = new FileFaults(this, table);
+    }
+
+    private StoredLog logIn(Path data) {
+        return new StoredLog(data.resolve(BackupLayout.STORE).resolve(StoreDirectory.LOG), versions);
     }
 
     /** The host has crashed, and loses all or a part of what it has not synced. */
     public void cutPower(SeededRandom random) {
-        write(() -> ((SimulatedFileSystem) directory.getFileSystem()).cutPower(directory, random));
+        write(() -> fileSystem.cutPower(directory, random));
+        table.setDoubtful(false);
+        table.look();
+        findRemnants();
     }
 
     public Path directory() {
         return directory;
     }
 
-    /** The records of the store. */
-    public LogFiles table() {
-        return tables.getFirst();
+    SimulatedFileSystem fileSystem() {
+        return fileSystem;
+    }
+
+    /** The log of the store. */
+    public StoredLog table() {
+        return table;
+    }
+
+    public FileFaults faults() {
+        return faults;
     }
 
     public VirtualDisk device() {
         return device;
-    }
-
-    void create(Path engine, LogFiles files) throws IOException {
-        if (!tables.contains(files)) {
-            tables.add(files);
-        }
-        Files.writeString(Files.createDirectory(engine).resolve(TABLE), Integer.toString(tables.indexOf(files)));
-        // RocksDB syncs what lies in its directory, and leaves the name of that directory to its caller.
-        StoreFiles.syncTree(engine);
-    }
-
-    LogFiles tableIn(Path engine) throws IOException {
-        LearnerDisk owner = mounted.stream().filter(one -> engine.startsWith(one.directory)).findFirst().orElse(this);
-        return owner.tables.get(Integer.parseInt(Files.readString(engine.resolve(TABLE))));
     }
 
     /** The product drops an index by deleting its directory. */
@@ -106,11 +126,6 @@ public final class LearnerDisk {
         return filesBelow(directory);
     }
 
-    /** Returns the table for which a file stands; null for any other file. */
-    public @Nullable LogFiles tableOf(Path file) {
-        return file.endsWith(TABLE) ? read(() -> tableIn(Objects.requireNonNull(file.getParent()))) : null;
-    }
-
     private static List<Path> filesBelow(Path top) {
         return !Files.exists(top) ? List.of() : read(() -> {
             try (Stream<Path> all = Files.walk(top)) {
@@ -119,74 +134,112 @@ public final class LearnerDisk {
         });
     }
 
-    /** Fills an empty disk with some instances of a log that no cluster of this run has. */
-    public void fillWith(LogId other, long instances) {
-        table().logId = other;
-        table().last = instances;
-        table().readable.set(1, Math.toIntExact(instances + 1));
+    /** Fills an empty disk with a learner's store that has some instances of a log that no cluster of this run has. */
+    public void fillWith(StoreIdentity identity, LogId other, int instances) {
+        RecordWindow window = new RecordWindow(1, instances, Long.MAX_VALUE);
+        List<LogChange> changes = new ArrayList<>();
         for (long instance = 1; instance <= instances; instance++) {
-            table().instances.put(instance, LogRecords.record(new Delivered(instance, Bytes.EMPTY, List.of())));
+            Delivered delivered = new Delivered(instance, Bytes.EMPTY, List.of());
+            window.append(delivered, 0);
+            changes.add(new LogChange.Appended(window, instance, other));
+            versions.add(new StoredRecord(false, instance, LogRecords.record(delivered)));
         }
+        write(() -> {
+            try (StoreDirectory store = StoreDirectory.open(directory, identity, SegmentedLog::create);
+                    LogTable log = LogTable.Opener.SEGMENTS.open(store.log(), identity, watching(null))) {
+                log.commit(changes);
+            }
+        });
+        table.onOpened();
     }
 
     /** Fills an empty disk with a store and its checkpoints, which lie in a directory of another disk. */
     public void fillFrom(LearnerDisk source, Path copy) {
         write(() -> {
             for (Path file : filesBelow(copy)) {
-                Path target = directory.resolve(copy.relativize(file));
+                Path target = directory.resolve(copy.relativize(file).toString());
                 Files.createDirectories(Objects.requireNonNull(target.getParent()));
-                Files.copy(file, target);
+                Files.write(target, Files.readAllBytes(file));
             }
-            tables.set(0, source.tableIn(copy.resolve(BackupLayout.STORE).resolve(ENGINE)).copy());
-            Files.writeString(directory.resolve(BackupLayout.STORE).resolve(ENGINE).resolve(TABLE), "0");
             StoreFiles.syncTree(directory);
         });
-    }
-
-    /** Lets this disk's learner read a backup on another disk, and returns the directory in which it finds that. */
-    public Path mount(LearnerDisk backup) {
-        mounted.add(backup);
-        return backup.directory;
+        versions.addAll(source.versions);
+        table.onOpened();
     }
 
     /** Makes the store another learner's own, as a restore does. */
     public void handOver(int learner, StorageId storageId) {
-        Path file = directory.resolve(BackupLayout.IDENTITY);
         write(() -> {
-            StoreIdentity former = StoreIdentity.read(file);
-            StoreFiles.write(file,
-                    new StoreIdentity(former.cluster(), former.role(), learner, storageId, former.tag()).toLines());
+            StoreIdentity former = Objects.requireNonNull(SegmentedLog.identityIn(table.directory()));
+            StoreIdentity next = new StoreIdentity(former.cluster(), former.role(), learner, storageId, former.tag());
+            SegmentedLog.handOver(table.directory(), next);
+            StoreFiles.write(directory.resolve(BackupLayout.IDENTITY), next.toLines());
         });
     }
 
-    /** Flips a bit in the record of a stored instance. */
-    public void damage(long instance) {
-        table().readable.clear(Math.toIntExact(instance));
+    /** Returns an owner that notes each new remnant; without an owner, the log must be sound. */
+    LogOwner watching(@Nullable LogOwner owner) {
+        return new LogOwner() {
+
+            @Override
+            public void onUnreadable(InstanceRanges instances, String what) {
+                Objects.requireNonNull(owner).onUnreadable(instances, what);
+            }
+
+            @Override
+            public void keepRemnant(LogContent content) throws IOException {
+                hasNewRemnant = true;
+                Objects.requireNonNull(owner).keepRemnant(content);
+            }
+        };
     }
 
-    /** Removes the file that has some instances. */
-    public void remove(Range instances) {
-        table().instances.subMap(instances.first(), instances.last() + 1).clear();
-        table().readable.clear(Math.toIntExact(instances.first()), Math.toIntExact(instances.last() + 1));
+    /** A start has opened the log. If that start is to meet a fault, the model's reads must not use the fault up. */
+    void onOpened() {
+        fileSystem.withoutFaults(table::onOpened);
+        mayCommitMend = true;
     }
 
-    /** Flips a bit in the snapshots at some instances, and returns whether any of them was sound. */
-    public boolean damageSnapshots(Range instances) {
-        return table().damagedSnapshots
-                .addAll(table().snapshots.subMap(instances.first(), instances.last() + 1).keySet());
+    void onStruck() {
+        mayCommitMend = true;
+        // A remnant shares its files with the log.
+        findRemnants();
     }
 
-    /** Looks for remnants, which only a start makes. */
+    void afterCommit() {
+        if (mayCommitMend) {
+            mayCommitMend = false;
+            afterUpkeep();
+        }
+    }
+
+    void afterUpkeep() {
+        fileSystem.withoutFaults(() -> {
+            table.lookAtChanges();
+            if (hasNewRemnant) {
+                findRemnants();
+            }
+        });
+    }
+
+    /** Reads the remnants anew. */
     public void findRemnants() {
-        for (Path remnant : read(() -> StoreCopies.remnantsIn(directory))) {
-            remnants.put(remnant, read(() -> tableIn(remnant.resolve(BackupLayout.STORE).resolve(ENGINE))));
+        hasNewRemnant = false;
+        remnants.clear();
+        for (Path remnant : Files.exists(directory) ? read(() -> StoreCopies.remnantsIn(directory)) : List.<Path>of()) {
+            StoredLog log = logIn(remnant);
+            log.look();
+            remnants.put(remnant, log);
         }
     }
 
     /** The instances that can be read in the store or in a remnant. */
     public InstanceRanges sound() {
+        if (remnants.isEmpty()) {
+            return table.sound();
+        }
         remnants.keySet().removeIf(Files::notExists);
-        return remnants.values().stream().map(LogFiles::sound).reduce(table().sound(), InstanceRanges::union);
+        return remnants.values().stream().map(StoredLog::sound).reduce(table.sound(), InstanceRanges::union);
     }
 
     public boolean hasRemnant() {
@@ -195,7 +248,7 @@ public final class LearnerDisk {
 
     /** Whether the store has damage that is not healed yet. */
     public boolean isDamaged() {
-        return !table().holes().isEmpty() || table().hasDamagedSnapshot() || hasRemnant();
+        return !table.holes().isEmpty() || table.hasDamagedSnapshot() || hasRemnant() || faults.hasStray();
     }
 
     /** Flips a bit at the end of one of the checkpoints, and returns that checkpoint; null if there is none. */
@@ -219,9 +272,85 @@ public final class LearnerDisk {
         return Collections.unmodifiableSet(damagedCheckpoints);
     }
 
-    /** From now on every commit fails. */
+    /** Tells a listener once how long the next change takes that does more than to append. */
+    public void beforeRareChange(LongConsumer listener) {
+        onRareChange = listener;
+    }
+
+    void onRareChange(long nanos) {
+        LongConsumer listener = onRareChange;
+        onRareChange = null;
+        if (listener != null) {
+            listener.accept(nanos);
+        }
+    }
+
+    /** Lets the power fail after a few more steps, unless the change needs fewer. */
+    void armPowerCut(SeededRandom random) {
+        fileSystem.failAfter(random.logBetween(1, STEPS_MAX) - 1);
+    }
+
+    /** Lets a read, a write or a sync fail soon if the disk {@linkplain #fail has failed}, and returns whether so. */
+    boolean armFailure(SeededRandom random) {
+        if (hasFailed && !isArmed) {
+            if (random.chance(0.2)) {
+                fileSystem.setFreeBytes(random.between(0, FREE_BYTES_MAX));
+            } else {
+                fileSystem.fail(random.pick(Operation.values()), random.pick(0, 0, 1, 2, 3), random);
+            }
+        }
+        return hasFailed || isArmed;
+    }
+
+    void disarm() {
+        if (!isArmed) {
+            fileSystem.heal();
+            fileSystem.setFreeBytes(SimulatedFileSystem.UNLIMITED_BYTES);
+        }
+    }
+
+    /** Runs a start in which the power or the disk fails. Its process is killed, or loses its power. */
+    public void breakStart(Runnable start, SeededRandom random) {
+        boolean wasFull = isFull();
+        // A start that fails on a full disk waits for room, in real time.
+        setFull(false);
+        if (random.chance(0.6)) {
+            fileSystem.failAfter(random.between(0, STEPS_MAX));
+        } else {
+            fileSystem.fail(random.pick(Operation.values()), random.between(0, STEPS_MAX / 4), random);
+        }
+        isArmed = true;
+        try {
+            start.run();
+        } catch (StoreUnusableException | UncheckedIOException _) {
+            // The next start must do without what this one has left undone.
+        }
+        isArmed = false;
+        disarm();
+        setFull(wasFull);
+        if (random.nextBoolean()) {
+            cutPower(random);
+        }
+    }
+
+    /** Runs a read whose first access to the disk fails. */
+    public void breakRead(Runnable reading, SeededRandom random) {
+        fileSystem.fail(Operation.READ, 0, random);
+        try {
+            reading.run();
+        } finally {
+            disarm();
+        }
+    }
+
+    /** From now on each change of the log may meet a fault, until the disk is {@linkplain #repair repaired}. */
     public void fail() {
         hasFailed = true;
+    }
+
+    /** Ends the faults of {@link #fail}, while the learner is down. */
+    public void repair() {
+        hasFailed = false;
     }
 
     public boolean hasFailed() {
@@ -230,16 +359,17 @@ public final class LearnerDisk {
 
     /** Sets whether the disk is nearly full. It then has room for commits, and for nothing else. */
     public void setFull(boolean full) {
-        isFull = full;
+        fileSystem.setShowsFull(full);
     }
 
     boolean isFull() {
-        return isFull;
+        return fileSystem.showsFull();
     }
 
     /** Ends the faults of the device. */
     public void heal() {
-        isFull = false;
+        setFull(false);
+        onRareChange = null;
         device.heal();
     }
 
@@ -252,7 +382,7 @@ public final class LearnerDisk {
         }
     }
 
-    private static void write(Writing writing) {
+    static void write(Writing writing) {
         var _ = read(() -> {
             writing.write();
             return true;
@@ -266,7 +396,7 @@ public final class LearnerDisk {
     }
 
     @FunctionalInterface
-    private interface Writing {
+    interface Writing {
         void write() throws IOException;
     }
 }

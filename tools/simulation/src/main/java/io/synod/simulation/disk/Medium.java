@@ -145,13 +145,14 @@ final class Medium {
     private static final String IO_ERROR = "Input/output error";
 
     private final Node root = new Node(true);
+    private long steps;
     private long stepsLeft = Long.MAX_VALUE;
     private long freeBytes = SimulatedFileSystem.UNLIMITED_BYTES;
     private @Nullable Fault fault;
     private int sparedOperations;
 
-    void failAfter(long steps) {
-        stepsLeft = steps;
+    void failAfter(long count) {
+        stepsLeft = count;
     }
 
     void fail(Operation operation, int spared, SeededRandom random) {
@@ -168,7 +169,22 @@ final class Medium {
         freeBytes = bytes;
     }
 
+    void withoutFaults(Runnable reading) {
+        Fault due = fault;
+        fault = null;
+        try {
+            reading.run();
+        } finally {
+            fault = due;
+        }
+    }
+
+    long steps() {
+        return steps;
+    }
+
     private void step() throws IOException {
+        steps++;
         if (stepsLeft-- <= 0) {
             throw new IOException("the power is off");
         }

@@ -34,6 +34,7 @@ public final class SimulatedFileSystem extends FileSystem {
     private final Medium medium = new Medium();
     private final SimulatedProvider provider = new SimulatedProvider(this, medium);
     private boolean takesDirect = true;
+    private boolean showsFull;
 
     /** Sets whether files can be opened for direct I/O, as they can at first. */
     public void setTakesDirect(boolean takes) {
@@ -69,12 +70,31 @@ public final class SimulatedFileSystem extends FileSystem {
         medium.setFreeBytes(bytes);
     }
 
-    /** Flips a bit, from 0 to 7, of a file that nobody has open. */
+    /** Sets whether the file system says that it has no room. Only {@link #setFreeBytes} makes writes fail. */
+    public void setShowsFull(boolean full) {
+        showsFull = full;
+    }
+
+    boolean showsFull() {
+        return showsFull;
+    }
+
+    /** Runs code that only reads, and that neither meets nor uses up a fault. */
+    void withoutFaults(Runnable reading) {
+        medium.withoutFaults(reading);
+    }
+
+    /** Returns a number that rises with each change and each sync. */
+    long changes() {
+        return medium.steps();
+    }
+
+    /** Flips a bit, from 0 to 7, of a file. Its unsynced writes become durable first. */
     public void flip(Path file, int position, int bit) throws IOException {
         medium.damage(SimulatedPath.unwrap(file), sectors -> sectors.flip(position, bit));
     }
 
-    /** Makes some whole sectors of a file that nobody has open stale: they are as before their last write. */
+    /** Makes some whole sectors of a file stale: they are as before their last write. */
     public void revert(Path file, int position, int bytes) throws IOException {
         medium.damage(SimulatedPath.unwrap(file), sectors -> sectors.revert(position, bytes));
     }

@@ -182,7 +182,8 @@ final class SimulatedProvider extends FileSystemProvider {
 
     @Override
     public FileStore getFileStore(Path path) throws IOException {
-        return Files.getFileStore(unwrap(path));
+        checkAccess(path);
+        return new SimulatedStore(system.showsFull() ? 0 : SimulatedStore.TOTAL_BYTES);
     }
 
     @Override

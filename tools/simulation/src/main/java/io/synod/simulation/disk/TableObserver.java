@@ -9,16 +9,19 @@ public interface TableObserver {
     void cutting(long before, long first);
 
     /** A record has reached the files. */
-    void written(LogFiles.StoredRecord record);
+    void written(StoredRecord record);
 
     /** Healing is about to put an instance back. */
     void filled(Delivered instance);
 
     /** An erasure has replaced a record. */
-    void replaced(LogFiles.StoredRecord former, LogFiles.StoredRecord record);
+    void replaced(StoredRecord former, StoredRecord record);
 
     /** A commit is durable, and with it the log up to an instance. */
     void stored(long through);
+
+    /** The host crashes in the middle of a change. */
+    void interrupted();
 
     /** A commit has failed. */
     void failed();

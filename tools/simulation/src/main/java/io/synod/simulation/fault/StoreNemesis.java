@@ -1,6 +1,7 @@
 package io.synod.simulation.fault;
 
 import io.synod.checkpoint.Checkpoint;
+import io.synod.simulation.disk.LearnerDisk;
 import io.synod.simulation.learner.Surroundings;
 import io.synod.simulation.node.LearnerStores;
 import io.synod.simulation.option.LearnerFaultOptions;
@@ -11,8 +12,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Lets learners' disks fill up, their checkpoints get damaged, their stores fail, and learners start on the store of
- * another log, at random moments until the heal. An operator sees to the last two after a while.
+ * Lets learners' disks fill up or fail, their checkpoints get damaged, their power fail in the middle of a change, and
+ * learners start on the store of another log, at random moments until the heal. An operator sees to a failed disk and to
+ * a wrong store after a while.
  */
 public final class StoreNemesis {
 
@@ -39,6 +41,7 @@ public final class StoreNemesis {
         repeat(options.failureNanosMean(), this::fail);
         repeat(options.otherLogNanosMean(), this::startElsewhere);
         repeat(options.checkpointDamageNanosMean(), this::damageCheckpoint);
+        repeat(options.powerCutNanosMean(), this::cutPowerInChange);
     }
 
     /** Makes room on every disk, at the heal. */
@@ -79,6 +82,18 @@ public final class StoreNemesis {
             around.trace().record("the store of the learner of " + host + " fails");
             around.faults().failedLearners++;
             restartLater(host, () -> {});
+        }
+    }
+
+    private void cutPowerInChange(Host host) {
+        LearnerDisk disk = stores.ownDisk(host.id());
+        long life = host.starts();
+        if (disk != null) {
+            disk.beforeRareChange(nanos -> around.faulty().after(nanos / 2, () -> {
+                if (host.isUp() && host.starts() == life) {
+                    victim.crash(host, false, random.logBetween(SECOND / 100, SECOND));
+                }
+            }));
         }
     }
 

@@ -4,15 +4,10 @@ import io.synod.node.learner.storage.CopyCheck;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
-import io.synod.simulation.disk.Engines;
 import io.synod.simulation.disk.LearnerDisk;
 
-/**
- * The files that the product has given for a backup, on a disk of their own. They may be restored many times.
- *
- * @param engine reads the table of the disk
- */
-public record Backup(LearnerDisk disk, Engines engine) {
+/** The files that the product has given for a backup, on a disk of their own. They may be restored many times. */
+public record Backup(LearnerDisk disk) {
 
     /** The log in which the last instance was delivered. */
     public LogId log() {

@@ -66,7 +66,7 @@ public final class BackupOperator implements ClusterListener {
             disk.fillFrom(service.disk(), identity.resolve("../..").normalize());
             around.erasureCheck().lacksInBackup(service.host(), begunAfter, disk);
             around.faults().erasures.backups++;
-            Backup backup = new Backup(disk, service.enginesFor(disk));
+            Backup backup = new Backup(disk);
             around.events().after(0, () -> then.accept(backup));
             service.scheduler().sleep(fetching);
             backups.release(name);
@@ -85,7 +85,7 @@ public final class BackupOperator implements ClusterListener {
         around.http().call(learner.host(), learner.learner().id(), TIMEOUT_NANOS, service -> {
             try {
                 InstanceRanges gained = Objects.requireNonNull(service.part().repairs().instances())
-                        .fillFrom(service.disk().mount(backup.disk()), Duration.ofSeconds(1)).gained();
+                        .fillFrom(backup.disk().directory(), Duration.ofSeconds(1)).gained();
                 if (!gained.isEmpty()) {
                     around.faults().countHistory("fills from a backup");
                 }

@@ -17,8 +17,9 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.disk.LearnerDisk;
-import io.synod.simulation.disk.LogFiles;
-import io.synod.simulation.disk.LogFiles.StoredRecord;
+import io.synod.simulation.disk.RawSegment;
+import io.synod.simulation.disk.StoredLog;
+import io.synod.simulation.disk.StoredRecord;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.reference.ErasedForms;
 import io.synod.simulation.reference.ErasedForms.Copy;
@@ -165,21 +166,36 @@ public final class ErasureCheck {
     private void lacksOn(Host host, long through, LearnerDisk disk, String of) {
         for (Path file : disk.files()) {
             // What a recovery has set aside is a backup from before, which the operator must delete.
-            if (disk.directory().relativize(file).toString().startsWith(SET_ASIDE)) {
+            // A segment that has come back must go by the end of the run, and nothing of it may enter the log.
+            if (disk.directory().relativize(file).toString().startsWith(SET_ASIDE)
+                    || disk.faults().isStray(file)) {
                 continue;
             }
-            LogFiles table = disk.tableOf(file);
-            if (table != null) {
-                table.live().forEach(one -> lacksIn(host, through, one, one.isSnapshot() ? "a snapshot" + of
-                        : "a record" + of));
-                table.dead().forEach(one -> lacksIn(host, through, one, "a dead record" + of));
-                table.notes().forEach(note -> mirror.erasedBytes().written(host, "an erasure's note" + of, note));
-            } else if (file.toString().endsWith(CheckpointFiles.SUFFIX)
+            if (RawSegment.is(file)) {
+                lacksIn(host, through, disk.table(), file, of);
+                continue;
+            }
+            if (file.toString().endsWith(CheckpointFiles.SUFFIX)
                     && LearnerDisk.read(() -> Files.size(file)) > 0) {
                 lacksIn(host, through, LearnerDisk.read(() -> CheckpointFiles.head(file)).state(), "a checkpoint" + of);
             }
             written(host, file);
         }
+    }
+
+    /** A checksum may lie in the middle of a value, so the search looks at each record without its checksums. */
+    private void lacksIn(Host host, long through, StoredLog log, Path file, String of) {
+        RawSegment raw = RawSegment.of(file);
+        for (RawSegment.Entry entry : raw.entries()) {
+            StoredRecord record = entry.record();
+            if (log.isGenuine(record)) {
+                lacksIn(host, through, record,
+                        (!log.isLive(record) ? "a dead record" : record.isSnapshot() ? "a snapshot" : "a record") + of);
+            } else {
+                mirror.erasedBytes().written(host, "a damaged record" + of, Bytes.wrap(record.bytes()));
+            }
+        }
+        mirror.erasedBytes().written(host, "the file " + file.getFileName() + of, Bytes.wrap(raw.rest()));
     }
 
     /** As {@link #lacksOnDisk}, for the instances and snapshots in a running learner's memory. */

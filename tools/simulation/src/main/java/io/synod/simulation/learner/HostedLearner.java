@@ -13,7 +13,6 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.runtime.Node;
-import io.synod.simulation.disk.Engines;
 import io.synod.simulation.disk.LearnerDisk;
 import io.synod.simulation.process.HostLoop;
 import io.synod.simulation.process.Life;
@@ -162,10 +161,8 @@ public final class HostedLearner {
                 part.store().close();
             });
         }
-        // The process ends in any case, also if its disk has not answered in time.
-        scheduler().inside(opened.engines()::crashed);
         if (!isOrderly) {
-            disk().cutPower(opened.random().fork("power cut"));
+            scheduler().inside(opened.engines()::crashed);
         }
         around.copiesCheck().acted(host(), disk());
     }
@@ -196,15 +193,20 @@ public final class HostedLearner {
         return checkpoints;
     }
 
-    /** Reads an instance from the disk, which lets the product find any damage there. */
-    public void readFromDisk(long instance) {
-        var _ = scheduler().start("reader", () -> {
+    /**
+     * Reads an instance from the disk, which lets the product find any damage there.
+     *
+     * @param fails whether the disk fails that one read
+     */
+    public void readFromDisk(long instance, boolean fails) {
+        Runnable reading = () -> {
             try {
                 var _ = part.store().read(instance);
             } catch (RecordDamagedException _) {
                 // The store reports the damage.
             }
-        });
+        };
+        var _ = scheduler().start("reader", fails ? () -> disk().breakRead(reading, opened.random()) : reading);
     }
 
     /** Whether this learner could give another learner an instance, or a snapshot that covers the instance. */
@@ -259,11 +261,6 @@ public final class HostedLearner {
 
     LearnerDisk disk() {
         return opened.disk();
-    }
-
-    /** Returns the engines with which this process reads another disk. */
-    Engines enginesFor(LearnerDisk other) {
-        return new Engines(other, scheduler(), opened.random(), opened.watch());
     }
 
     SimulatedScheduler scheduler() {

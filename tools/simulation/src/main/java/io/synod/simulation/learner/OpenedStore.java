@@ -20,6 +20,7 @@ import io.synod.storage.StoreUnusableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record OpenedStore(Life life, SimulatedScheduler scheduler, LearnerDisk disk, Engines engines,
         StoreWatch watch, LearnerStorage storage, LearnerRecovery recovery, SeededRandom random) {
+
+    /** The name of each simulated cluster. */
+    public static final String CLUSTER = "simulation";
 
     private static final long FREE_BYTES_MIN = 1 << 20;
 
@@ -49,8 +53,17 @@ public record OpenedStore(Life life, SimulatedScheduler scheduler, LearnerDisk d
         Engines engines = new Engines(disk, scheduler, random.fork("engines"), watch);
         LearnerPlatform platform =
                 new LearnerPlatform(scheduler, engines, engines, random.fork("secure"), around.machines());
-        LearnerStorage storage = scheduler.inside(() -> LearnerStorage
-                .open(configuration(around, host, disk, continuation, random), platform, fresh, _ -> {}));
+        LearnerServiceSettings settings = configuration(around, host, disk, continuation, random);
+        Supplier<LearnerStorage> start =
+                () -> scheduler.inside(() -> LearnerStorage.open(settings, platform, fresh, _ -> {}));
+        SeededRandom breaking = random.fork("broken starts");
+        while (settings.isDurable() && !around.faulty().isOver()
+                && breaking.chance(around.options().learnerFaults().brokenStartShare())) {
+            around.trace().print(() -> host + " meets a fault while it starts");
+            around.faults().countHistory("broken starts");
+            disk.breakStart(start::get, breaking);
+        }
+        LearnerStorage storage = start.get();
         // The store finds damage among the instances after its snapshot only when they are replayed.
         LearnerRecovery lazy = storage.recovery();
         List<Bytes> batches = new ArrayList<>();
@@ -65,7 +78,7 @@ public record OpenedStore(Life life, SimulatedScheduler scheduler, LearnerDisk d
         boolean hasDisk = around.options().hasDisk(host.id());
         LearnerRetention.Settings limits = around.retentionCheck().settings(
                 continuation == null && disk.table().last() > 0, around.copiesCheck().localBytesMax(host.id()), random);
-        return new LearnerServiceSettings("simulation", 0, host.id(), cluster.quorums(), hasDisk,
+        return new LearnerServiceSettings(CLUSTER, 0, host.id(), cluster.quorums(), hasDisk,
                 disk.directory(), limits, continuation,
                 new LearnerServiceSettings.Memory(Math.toIntExact(cluster.memoryInstances(hasDisk)), Long.MAX_VALUE),
                 cluster.keeping().checkpointsKept(), FREE_BYTES_MIN, ObjectTails.BYTES_MAX,

@@ -2,7 +2,7 @@ package io.synod.simulation.learner;
 
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.LogRecords;
-import io.synod.simulation.disk.LogFiles.StoredRecord;
+import io.synod.simulation.disk.StoredRecord;
 import io.synod.simulation.disk.TableObserver;
 import io.synod.simulation.process.SimulatedScheduler;
 import io.synod.simulation.world.Host;
@@ -68,7 +68,13 @@ public final class StoreWatch implements TableObserver {
     }
 
     @Override
+    public void interrupted() {
+        around.faults().countHistory("power cuts in a change");
+    }
+
+    @Override
     public void failed() {
+        around.faults().countHistory("failed commits");
         around.checker().learnerFailed(host.id());
     }
 }

@@ -3,7 +3,7 @@ package io.synod.simulation.learner;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
 import io.synod.retention.Retention;
-import io.synod.simulation.disk.LogFiles;
+import io.synod.simulation.disk.StoredLog;
 import io.synod.simulation.option.ClusterOptions;
 import io.synod.simulation.option.Mix;
 import java.util.List;
@@ -17,7 +17,7 @@ public record WholenessCheck(Surroundings around) {
         InstanceRanges sound = members.stream().map(member -> member.disk().sound())
                 .reduce(InstanceRanges.NONE, InstanceRanges::union);
         for (HostedLearner member : members) {
-            LogFiles table = member.disk().table();
+            StoredLog table = member.disk().table();
             // A learner that waits can take only its next instance, since it must deliver in order.
             boolean waits = member.learner().progress().needsPeer();
             InstanceRanges due = waits ? InstanceRanges.of(table.first(), table.last() + 1)
@@ -30,6 +30,9 @@ public record WholenessCheck(Surroundings around) {
                 return "K10: " + member.host() + " knows of holes at " + member.knownHoles().inWords() + ", and has "
                         + (table.hasDamagedSnapshot() ? "a damaged snapshot" : "them at " + table.holes().inWords());
             }
+            if (member.disk().faults().hasStray()) {
+                return "G5: " + member.host() + " keeps a segment that it does not use";
+            }
         }
         members.forEach(this::compare);
         members.forEach(member -> around.faults()
@@ -38,7 +41,7 @@ public record WholenessCheck(Surroundings around) {
     }
 
     private long firstKept(HostedLearner member) {
-        LogFiles table = member.disk().table();
+        StoredLog table = member.disk().table();
         if (around.copiesCheck().isSmall(member.learner().id())) {
             return table.first();
         }
@@ -52,7 +55,8 @@ public record WholenessCheck(Surroundings around) {
     }
 
     private void compare(HostedLearner member) {
-        LogFiles table = member.disk().table();
+        StoredLog table = member.disk().table();
+        table.verify();
         for (Range range : table.sound().ranges()) {
             for (long instance = range.first(); instance <= range.last(); instance++) {
                 around.checker().log().compare(member.host() + " stores", table.read(instance), 0);

@@ -7,14 +7,14 @@ import io.synod.learner.setup.LearnerRecovery;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
+import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.message.Report;
 import io.synod.runtime.Node;
 import io.synod.simulation.check.ClusterChecker;
 import io.synod.simulation.disk.LearnerDisk;
-import io.synod.simulation.disk.LogFiles;
-import io.synod.simulation.disk.SimulatedFileSystem;
+import io.synod.simulation.disk.StoredLog;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.learner.Backup;
 import io.synod.simulation.learner.BackupOperator;
@@ -40,8 +40,8 @@ import io.synod.simulation.world.Host;
 import io.synod.simulation.world.Phase;
 import io.synod.simulation.world.Trace;
 import io.synod.simulation.world.VirtualDisk;
+import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreUnusableException;
-import java.nio.file.FileSystem;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -59,6 +59,7 @@ public final class LearnerStores {
 
     private static final int OTHER_LOG_INSTANCES_MAX = 200;
     private static final double DAMAGE_FOUND_AT_ONCE = 0.7;
+    private static final double FAILED_READS = 0.2;
 
     private final SeededRandom random;
     private final ClusterChecker checker;
@@ -73,7 +74,6 @@ public final class LearnerStores {
     /** The store that each learner has opened last. */
     private final @Nullable OpenedStore[] opened;
     private final BitSet full = new BitSet();
-    private final FileSystem files = new SimulatedFileSystem();
     private final BackupOperator backups;
     /** By learner: up to which instance the log was decided when the learner last started with an empty store. */
     private final long[] emptiedAt;
@@ -145,7 +145,7 @@ public final class LearnerStores {
         if (isHealed) {
             device.heal();
         }
-        return new LearnerDisk(files.getPath("/", name), device);
+        return new LearnerDisk(name, device);
     }
 
     /**
@@ -165,7 +165,7 @@ public final class LearnerStores {
                 around.faults().countHistory("starts with a remnant");
             }
         }
-        LogFiles disk = store.disk().table();
+        StoredLog disk = store.disk().table();
         LearnerRecovery recovery = store.recovery();
         if (!Objects.equals(configured, continuation) || lent[learner] != null || checker.isLost(recovery.logId())) {
             checker.learnerStartedElsewhere(learner, disk.last());
@@ -182,6 +182,7 @@ public final class LearnerStores {
         LearnerDisk disk = disks[host.id()];
         if (hasDisk(host.id()) && disk != null) {
             try {
+                disk.repair();
                 disk.setFull(full.get(host.id()));
                 return OpenedStore.open(around, host, disk, fresh, configured, own);
             } catch (StoreUnusableException e) {
@@ -196,10 +197,10 @@ public final class LearnerStores {
         return OpenedStore.open(around, host, empty, fresh, configured, own);
     }
 
-    /** A store may refuse the start if it has failed, or begins after the part that a log takes over. */
+    /** A store may refuse the start if its identity is lost, or if it begins after the part that a log takes over. */
     private static boolean mayBeRefused(LearnerDisk disk, @Nullable Continuation configured) {
-        LogFiles table = disk.table();
-        return disk.hasFailed() || configured != null && configured.ends(table.logId())
+        StoredLog table = disk.table();
+        return disk.faults().isIdentityLost() || configured != null && configured.ends(table.logId())
                 && configured.lastOf(table.logId()) < table.earliest();
     }
 
@@ -245,7 +246,8 @@ public final class LearnerStores {
     }
 
     /**
-     * Flips a bit in a stored instance of a running learner. A reader meets the damage at once, or perhaps never.
+     * Flips a bit in a stored instance of a running learner. A reader meets the damage at once, or perhaps never. Now
+     * and then the disk only fails to give the instance to that reader.
      *
      * @param flipped takes the instance, unless the learner has stored none
      */
@@ -256,10 +258,15 @@ public final class LearnerStores {
         }
         long instance = random.between(disk.table().first(), disk.table().last());
         flipped.accept(instance);
-        disk.damage(instance);
+        if (random.chance(FAILED_READS)) {
+            around.faults().countHistory("failed reads");
+            service(learner).readFromDisk(instance, true);
+            return;
+        }
+        disk.faults().flipRecord(instance);
         around.copiesCheck().struck(disk);
         if (random.chance(DAMAGE_FOUND_AT_ONCE)) {
-            service(learner).readFromDisk(instance);
+            service(learner).readFromDisk(instance, false);
         }
     }
 
@@ -278,7 +285,7 @@ public final class LearnerStores {
         return disk == null ? null : disk.damageCheckpoint(random);
     }
 
-    /** Lets the next commit of a running learner fail, unless its store is of another log; returns whether so. */
+    /** Lets the disk of a running learner fail until its next start, unless the store is another log's. Says if so. */
     public boolean fail(int learner) {
         LearnerDisk disk = disks[learner];
         if (!hasDisk(learner) || disk == null || lent[learner] != null) {
@@ -292,7 +299,9 @@ public final class LearnerStores {
     public void exchange(int learner) {
         lent[learner] = Objects.requireNonNullElseGet(disks[learner], this::newDisk);
         LearnerDisk other = newDisk();
-        other.fillWith(new LogId(random.nextLong() | 1), random.between(1, OTHER_LOG_INSTANCES_MAX));
+        other.fillWith(StoreIdentity.draw(OpenedStore.CLUSTER, RoleType.LEARNER, learner,
+                new StorageId(1, random.nextLong()), random), new LogId(random.nextLong() | 1),
+                random.between(1, OTHER_LOG_INSTANCES_MAX));
         disks[learner] = other;
     }
 
@@ -327,17 +336,6 @@ public final class LearnerStores {
                 : disk.table().holes().minus(disk.sound()).minus(around.copiesCheck().storedBeside(learner));
     }
 
-    /**
-     * An operator sees to the store of a learner that is down and was not well: it gets its own back, or an empty one.
-     */
-    public void replace(int learner) {
-        if (lent[learner] == null) {
-            wipe(learner);
-        } else {
-            giveBack(learner);
-        }
-    }
-
     /** A learner that is down loses its store and its checkpoints. */
     public void wipe(int learner) {
         disks[learner] = null;
@@ -353,7 +351,7 @@ public final class LearnerStores {
     /** The last instance that is durable at a learner, without those of a former log that were not taken over. */
     public long held(int learner) {
         LearnerDisk present = disks[learner];
-        LogFiles disk = present == null ? null : present.table();
+        StoredLog disk = present == null ? null : present.table();
         if (disk == null || continuation == null || !continuation.ends(disk.logId())) {
             return disk == null ? 0 : disk.last();
         }

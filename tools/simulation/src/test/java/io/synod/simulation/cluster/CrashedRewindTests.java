@@ -42,7 +42,7 @@ class CrashedRewindTests {
             }
             run.cluster.stop(learner, MILLIS);
             long last = disk.table().last();
-            disk.damage(last - 1);
+            disk.faults().flipRecord(last - 1);
             run.cluster.learnerStores().surroundings().copiesCheck().struck(disk);
             run.run(MILLIS + 1);
             assertThat(disk.table().last()).isEqualTo(last - 2);

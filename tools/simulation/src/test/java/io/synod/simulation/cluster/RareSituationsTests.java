@@ -57,7 +57,7 @@ class RareSituationsTests {
     }
 
     private static void damage(DirectedRun run, long instance) {
-        disk(run, 0).damage(instance);
+        disk(run, 0).faults().flipRecord(instance);
         run.cluster.learnerStores().surroundings().copiesCheck().struck(disk(run, 0));
     }
 
