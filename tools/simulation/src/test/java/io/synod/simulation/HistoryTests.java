@@ -42,8 +42,7 @@ class HistoryTests {
                 Arguments.of("never heals", HEALER, "HealingStep.next", "K9: "),
                 Arguments.of("never scrubs", "io.synod.node.learner.repair.Scrubber", "Scrub.isDue", "K(9|10): "),
                 Arguments.of("goes back without a remnant", "io.synod.node.learner.storage.LogLoading",
-                        "LogLoading.keepRemnant",
-                        "K8: "),
+                        "Remnants.make", "K8: "),
                 Arguments.of("heals with erased values", "io.synod.node.learner.repair.ErasureWalk",
                         "ErasurePass.visit", "E2: .* writes back"));
     }

@@ -25,6 +25,7 @@ class ServiceMutantTests {
     private static final int SEEDS_MAX = 300;
     private static final String LOG = DeliveredLog.class.getName();
     private static final String RECENT = "io.synod.node.learner.index.RecentStreams";
+    private static final String SEGMENTS = "io.synod.node.learner.segment.";
     private static final String ERASER = "io.synod.node.learner.Eraser";
 
     static Stream<Arguments> mutants() {
@@ -47,8 +48,11 @@ class ServiceMutantTests {
                 Arguments.of("has no mask", LOG, "Erasures.mask", Mix.ERASURES, "E2: "),
                 Arguments.of("loses its notes in a crash", LOG, "LearnerStore.beginErasure", Mix.ERASURES, "E[238]: "),
                 Arguments.of("leaves its memory", LOG, "RecordWindow.replace", Mix.ERASURES, "E[238]: "),
-                Arguments.of("purges nothing", "io.synod.node.learner.storage.DurableLearnerStore", "LogUpkeep.purge",
-                        Mix.ERASURES, "E[38]: .* a dead"),
+                Arguments.of("purges nothing", SEGMENTS + "SegmentedLog", "Rewrites.trim", Mix.ERASURES,
+                        "E[38]: .* a dead"),
+                Arguments.of("syncs no record", SEGMENTS + "SegmentWriter", "StoreFiles.syncData", Mix.STORES, "G3: "),
+                Arguments.of("syncs no name of a segment", SEGMENTS + "Commit", "StoreFiles.syncDirectory", Mix.STORES,
+                        "G3: "),
                 Arguments.of("leaves snapshots", ERASER, "Eraser.rewriteSnapshots", Mix.ERASURES, "E[38]: .* snapshot"),
                 Arguments.of("leaves checkpoints", CheckpointStore.class.getName(), "BufferedValues.erase",
                         Mix.ERASURES, "E[38]: .* (a |[.])checkpoint"),

@@ -91,6 +91,7 @@ class SimulationTests {
         assertThat(totals.faults().failedLearners).isPositive();
         assertThat(totals.faults().misledLearners).isPositive();
         assertThat(totals.faults().wrongBatches).isPositive();
+        assertThat(totals.faults().history).containsKeys("failed commits", "broken starts", "power cuts in a change");
     }
 
     /**
