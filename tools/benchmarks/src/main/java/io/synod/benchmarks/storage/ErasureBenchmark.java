@@ -64,13 +64,13 @@ public final class ErasureBenchmark extends TestbedBenchmark {
             Log<byte[]> log = member.log(Codec.BYTES);
             fill(log);
             System.out
-                    .println("| erasure | the learner's store, MB | its SST files | MB written | ms until complete |"
+                    .println("| erasure | the learner's store, MB | its segments | MB written | ms until complete |"
                             + "\n|---|---|---|---|---|");
             for (String stream : ERASED) {
                 requireValues(log, stream, ERASED_VALUES);
                 long writtenBefore = writtenOnceQuiet();
                 List<Path> files = StoreFiles.tree(data.resolve("learner/store")).stream()
-                        .filter(file -> file.toString().endsWith(".sst")).toList();
+                        .filter(file -> file.toString().endsWith(".segment")).toList();
                 long stored = files.stream().mapToLong(file -> file.toFile().length()).sum();
                 long startNanos = System.nanoTime();
                 erase(rest, stream);
@@ -133,7 +133,7 @@ public final class ErasureBenchmark extends TestbedBenchmark {
         return answer.body();
     }
 
-    /** Waits until the engines have finished their work in the background, and returns {@link #written}. */
+    /** Waits until the stores and the index have finished their work in the background, and returns {@link #written}. */
     private static long writtenOnceQuiet() throws IOException, InterruptedException {
         long now = written();
         long before;

@@ -48,8 +48,8 @@ public final class HealingBenchmark extends TestbedBenchmark {
     protected void run(Testbed testbed) throws IOException, InterruptedException {
         BenchCluster cluster = testbed.up(Jvm.CHECKOUT, PORT_OFFSET,
                 List.of("--acceptors", "1", "--learners", "2", "--retention", "unlimited"), Map.of());
-        Path engine = cluster.data().resolve("store").resolve(LEARNER).resolve("store/engine");
-        while (StoreFiles.bytesBelow(engine) < megabytes * 1_000_000L) {
+        Path log = cluster.data().resolve("store").resolve(LEARNER).resolve("store/log");
+        while (StoreFiles.bytesBelow(log) < megabytes * 1_000_000L) {
             cluster.warm(new Point(500, 8_192), Span.seconds(Math.ceilDiv(megabytes, 2_000)));
         }
         System.out.println(
@@ -57,15 +57,15 @@ public final class HealingBenchmark extends TestbedBenchmark {
         for (boolean deletes : List.of(false, true)) {
             cluster.start("stop", "learner", 0).await(START_MAX);
             // A pass reaches the oldest file first. What is fetched does not depend on the file's place.
-            Path file = StoreFiles.tree(engine).stream()
-                    .filter(one -> one.toString().endsWith(".sst") && one.toFile().length() > FILE_BYTES_MIN).sorted()
-                    .findFirst().orElseThrow();
+            Path file = StoreFiles.tree(log).stream()
+                    .filter(one -> one.toString().endsWith(".segment") && one.toFile().length() > FILE_BYTES_MIN)
+                    .sorted().findFirst().orElseThrow();
             long fileBytes = Files.size(file);
             damage(file, deletes);
             cluster.start("start", "learner", 2).await(START_MAX);
             JsonNode healed = scrubUntilHealed(cluster);
             System.out.printf(Locale.ROOT, "| %s | %,.0f | %.1f | %,d | %.2f |%n", deletes ? "a file" : "a bit",
-                    StoreFiles.bytesBelow(engine) / 1e6, fileBytes / 1e6, healed.path("healedInstances").asLong(),
+                    StoreFiles.bytesBelow(log) / 1e6, fileBytes / 1e6, healed.path("healedInstances").asLong(),
                     healed.path("fetchedBytes").asLong() / 1e6);
         }
     }

@@ -10,6 +10,7 @@ import io.synod.system.support.Feed;
 import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Synod;
 import io.synod.system.support.Tags;
+import io.synod.torture.operator.SegmentDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,16 +117,13 @@ class BackupIT {
 
     private static void requireRefusedAsDamaged(Synod.Result result) {
         assertThat(result.exit()).as(result.err()).isEqualTo(1);
-        assertThat(result.err()).contains("is damaged", ".sst");
+        assertThat(result.err()).contains("is damaged", ".segment");
     }
 
-    /** Damages the largest SST file of a backup, and no other file that is a link to it. */
+    /** Damages the largest segment of a backup, and no other file that is a link to it. */
     private static void flipABit(Path backup) throws IOException {
-        Path file;
-        try (Stream<Path> files = Files.list(backup.resolve("learner/store/engine"))) {
-            file = files.filter(path -> path.toString().endsWith(".sst"))
-                    .max(Comparator.comparingLong(path -> path.toFile().length())).orElseThrow();
-        }
+        Path file = SegmentDamage.segmentsIn(backup.resolve("learner")).stream()
+                .max(Comparator.comparingLong(path -> path.toFile().length())).orElseThrow();
         byte[] bytes = Files.readAllBytes(file);
         bytes[bytes.length / 2] ^= 1;
         Files.delete(file);

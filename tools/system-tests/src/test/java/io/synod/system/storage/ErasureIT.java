@@ -195,13 +195,13 @@ class ErasureIT {
                 }
             }
             List<JsonNode> expected = ErasedLogs.read(cluster, FIRST);
-            Path engine = learnerDirectory(cluster, FIRST).resolve("store/engine");
+            Path segments = learnerDirectory(cluster, FIRST).resolve("store/log");
             for (String stream : streams.subList(0, 2)) {
-                assertThat(Traces.of(MARKER + stream, engine)).isNotEmpty();
-                Set<String> files = namesIn(engine);
+                assertThat(Traces.of(MARKER + stream, segments)).isNotEmpty();
+                Set<String> files = namesIn(segments);
                 erase(cluster, stream);
                 if (stream.equals("killed-meanwhile")) {
-                    Await.until("the learner writes a file", SOON, () -> !namesIn(engine).equals(files));
+                    Await.until("the learner writes a file", SOON, () -> !namesIn(segments).equals(files));
                 }
                 cluster.kill(FIRST);
                 cluster.synod().run("up").requireOk();

@@ -8,15 +8,13 @@ import io.synod.system.support.Logs;
 import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Synod;
 import io.synod.system.support.Tags;
-import io.synod.torture.operator.SortedFileDamage;
+import io.synod.torture.operator.SegmentDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,30 +25,29 @@ import org.junit.jupiter.api.io.TempDir;
 class HealingIT {
 
     private static final List<String> REPLICAS = List.of("replica-0", "replica-1", "replica-2");
-    /** Each value has an instance of its own, so these give a learner a snapshot. */
-    private static final int VALUES = 9_000;
+    /** Each value has an instance of its own, so acceptors trim most of these, and they leave the learners' memory. */
+    private static final int VALUES = 3_000;
 
     @TempDir
     private Path directory;
 
     @Test
     void allThreeReplicasAreDamagedInDifferentPlacesAndEndWholeAndEqual() throws IOException {
-        Synod synod = new Synod(directory,
-                Map.of("PAXOS_PROPOSER_MAXVALUESPERINSTANCE", "1", "PAXOS_LEARNER_TRIMEVERY", "500"));
+        Synod synod = new Synod(directory, Map.of("PAXOS_PROPOSER_MAXVALUESPERINSTANCE", "1",
+                "PAXOS_LEARNER_TRIMEVERY", "500", "PAXOS_LEARNER_MEMORYINSTANCES", "256"));
         try (ProcessCluster cluster = ProcessCluster.up(synod, "--replicas", "3", "--retention", "unlimited")) {
             Feed feed = Feed.start(synod, "-o", "256", "--deadline", "120s");
-            REPLICAS.forEach(replica -> feed.writeUntilDelivered(cluster, replica, VALUES));
-            // After a restart these instances are in an SST file, and not in memory.
-            synod.run("stop").requireOk();
-            synod.run("up").requireOk();
+            feed.write(VALUES);
+            Await.until("all replicas have stored the values", Duration.ofMinutes(1), () -> REPLICAS.stream()
+                    .allMatch(replica -> cluster.role(replica, "learner").required("held").asLong() >= VALUES));
             for (int id = 0; id < REPLICAS.size(); id++) {
-                Path file = largestFile(synod, REPLICAS.get(id));
-                SortedFileDamage.flip(file, Files.size(file) * (id + 1) / 5);
+                Path file = SegmentDamage.segmentsIn(synod.data().resolve("store/replica-" + id + "-learner")).getLast();
+                SegmentDamage.flip(file, Files.size(file) * (id + 1) / 5);
                 feed.write(100);
             }
 
             Await.until("all replicas have healed", Duration.ofMinutes(2), () -> {
-                feed.write(20);
+                feed.write(2);
                 return REPLICAS.stream().map(replica -> cluster.paxos(replica).path("history"))
                         .allMatch(one -> one.path("healedInstances").asLong() > 0
                                 && one.path("holes").asString().isEmpty());
@@ -60,13 +57,6 @@ class HealingIT {
             Logs.requireEachLineOnceInOrder(cluster, REPLICAS, feed.lines());
             assertThat(synod.run("scrub").requireOk().out()).contains("3 of 3").doesNotContain("healed");
             assertThat(synod.run("status").requireOk().out()).contains("Healthy.");
-        }
-    }
-
-    private static Path largestFile(Synod synod, String replica) throws IOException {
-        try (Stream<Path> files = Files.list(synod.data().resolve("store/" + replica + "-learner/store/engine"))) {
-            return files.filter(file -> file.toString().endsWith(".sst"))
-                    .max(Comparator.comparingLong(file -> file.toFile().length())).orElseThrow();
         }
     }
 }

@@ -6,18 +6,16 @@ import io.synod.system.support.Await;
 import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Synod;
 import io.synod.system.support.Tags;
+import io.synod.torture.operator.SegmentDamage;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +40,7 @@ class LostRangeIT {
             for (int order = 1; order <= ORDERS; order++) {
                 write(cluster, order);
             }
-            // A restart puts the log into SST files, and out of the learner's memory.
+            // After a restart the orders are only in the segments, and not in the learner's memory.
             synod.run("restart", "replica", "0").requireOk();
             synod.run("restart", "replica", "1").requireOk();
             cluster.kill("replica-2");
@@ -75,11 +73,11 @@ class LostRangeIT {
         return "order " + order + " placed";
     }
 
-    /** Each value fills a block of the store, so that one flipped bit costs one order. */
+    /** Each order has an instance of its own, so that one flipped bit costs one order. */
     private static void write(ProcessCluster cluster, int order) {
         cluster.append("replica-0", "key-" + order, """
                 {"values": [{"value": "%s", "streams": ["order-%d"]}]}"""
-                .formatted(text(order) + ".".repeat(200_000), order)).requireStatus(201);
+                .formatted(text(order), order)).requireStatus(201);
     }
 
     private static void requireAllButTheLostOrder(ProcessCluster cluster) {
@@ -98,14 +96,8 @@ class LostRangeIT {
     }
 
     private static void flip(Synod synod, String replica, int... orders) throws IOException {
-        try (Stream<Path> files = Files.list(synod.data().resolve("store/" + replica + "-learner/store/engine"))) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".sst")).toList()) {
-                String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
-                for (int order : orders) {
-                    bytes = bytes.replace(text(order), text(order).replace("placed", "qlaced"));
-                }
-                Files.writeString(file, bytes, StandardCharsets.ISO_8859_1, StandardOpenOption.WRITE);
-            }
+        for (int order : orders) {
+            SegmentDamage.flipIn(synod.data().resolve("store/" + replica + "-learner"), text(order));
         }
     }
 }

@@ -6,10 +6,8 @@ import io.synod.system.support.Await;
 import io.synod.system.support.ProcessCluster;
 import io.synod.system.support.Synod;
 import io.synod.system.support.Tags;
+import io.synod.torture.operator.SegmentDamage;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +38,7 @@ class ScrubAndRepairIT {
             String backup = directory.resolve("backup").toString();
             synod.run("backup", backup).requireOk();
             List<String> whole = cluster.deliveredLog("replica-0");
-            // After a restart the old instances are in SST files, and not in memory.
+            // After a restart the old instances are only in the segments, and not in memory.
             synod.run("stop").requireOk();
             synod.run("up").requireOk();
             assertThat(synod.run("scrub").requireOk().out()).contains("no damage", "range: 2 of 2");
@@ -113,19 +111,6 @@ class ScrubAndRepairIT {
     }
 
     private static void flip(Synod synod, int replica, int order) throws IOException {
-        int flipped = 0;
-        try (var files = Files.newDirectoryStream(learnerDirectory(synod, replica).resolve("store/engine"), "*.sst")) {
-            for (Path file : files) {
-                int offset = Files.readString(file, StandardCharsets.ISO_8859_1).indexOf(text(order));
-                if (offset >= 0) {
-                    try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
-                        open.seek(offset);
-                        open.write('<' ^ 1);
-                    }
-                    flipped++;
-                }
-            }
-        }
-        assertThat(flipped).as("SST files with the order").isPositive();
+        SegmentDamage.flipIn(learnerDirectory(synod, replica), text(order));
     }
 }

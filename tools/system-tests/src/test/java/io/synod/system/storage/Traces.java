@@ -22,12 +22,14 @@ import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileReaderIterator;
 
 /**
- * Searches files for a text of ASCII while their processes may run. Each file is searched as it is. RocksDB's SST files
- * are also searched record by record, because their blocks may be compressed.
+ * Searches files for a text of ASCII while their processes may run. Each file is searched as it is. In a learner's
+ * segments and snapshots a checksum may interrupt the text. The SST files of indexes are also searched record by record,
+ * because their blocks are compressed.
  */
 final class Traces {
 
     private static final Duration WRITTEN_MAX = Duration.ofSeconds(20);
+    private static final int CHECKSUM_BYTES = 4;
 
     private Traces() {}
 
@@ -61,7 +63,10 @@ final class Traces {
 
     private static boolean isInFile(String text, Path file) throws IOException {
         try {
-            return isIn(text, Files.readAllBytes(file)) || file.toString().endsWith(".sst") && isInRecords(text, file);
+            byte[] bytes = Files.readAllBytes(file);
+            String name = file.getFileName().toString();
+            return isIn(text, bytes) || name.matches(".*[.](segment|snapshot|forming)") && isInTwoChunks(text, bytes)
+                    || name.endsWith(".sst") && isInRecords(text, file);
         } catch (NoSuchFileException _) {
             return false;
         }
@@ -69,6 +74,24 @@ final class Traces {
 
     private static boolean isIn(String text, byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1).contains(text);
+    }
+
+    private static boolean isInTwoChunks(String text, byte[] bytes) {
+        String content = new String(bytes, StandardCharsets.ISO_8859_1);
+        for (int cut = 1; cut < text.length(); cut++) {
+            String before = text.substring(0, cut);
+            String after = text.substring(cut);
+            // The longer part is the rarer one.
+            boolean seeksBefore = before.length() >= after.length();
+            String sought = seeksBefore ? before : after;
+            for (int at = content.indexOf(sought); at >= 0; at = content.indexOf(sought, at + 1)) {
+                if (seeksBefore ? content.startsWith(after, at + cut + CHECKSUM_BYTES)
+                        : content.startsWith(before, at - CHECKSUM_BYTES - cut)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static boolean isInRecords(String text, Path file) {

@@ -18,6 +18,18 @@ import org.rocksdb.SstFileWriter;
 class TracesTests {
 
     @Test
+    void aTextIsFoundWhereverAChecksumInterruptsIt(@TempDir Path directory) throws IOException {
+        String text = "secret";
+        Path file = directory.resolve("1.segment");
+        for (int cut = 1; cut < text.length(); cut++) {
+            Files.writeString(file, text.substring(0, cut) + "1234" + text.substring(cut));
+
+            assertThat(Traces.of(text, directory)).containsExactly(file);
+            assertThat(Traces.of("sector", directory)).isEmpty();
+        }
+    }
+
+    @Test
     void aTextIsFoundInACompressedFile(@TempDir Path directory) throws IOException, RocksDBException {
         String text = "secret-".repeat(100);
         Path file = directory.resolve("000001.sst");

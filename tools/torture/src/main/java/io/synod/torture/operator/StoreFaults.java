@@ -42,7 +42,7 @@ public final class StoreFaults {
     public String damage(ServiceName victim, long seed) {
         damaged.add(victim);
         List<String> done = new ArrayList<>();
-        // A store without SST files gets its first by the restart.
+        // A learner that has stored nothing yet has no file to damage, and gets more time.
         while (done.isEmpty()) {
             kill(victim);
             done.addAll(strike(victim, new SplittableRandom(seed)));
@@ -57,11 +57,11 @@ public final class StoreFaults {
 
     private List<String> strike(ServiceName victim, SplittableRandom random) {
         try {
-            List<Path> files = SortedFileDamage.filesIn(hosts.cluster().learnerStore(victim));
+            List<Path> files = new ArrayList<>(SegmentDamage.filesIn(hosts.cluster().learnerStore(victim)));
             Collections.shuffle(files, random);
             List<String> done = new ArrayList<>();
             if (!files.isEmpty()) {
-                SortedFileDamage.flip(files.getFirst(), random.nextLong(Files.size(files.getFirst())));
+                SegmentDamage.flip(files.getFirst(), random.nextLong(Files.size(files.getFirst())));
                 done.add("a bit in " + files.getFirst().getFileName());
             }
             if (files.size() > 1) {

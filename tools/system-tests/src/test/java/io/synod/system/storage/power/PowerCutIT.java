@@ -9,7 +9,7 @@ import static io.synod.system.storage.power.PowerCuts.Moment.LEARNERS_BEHIND;
 import static io.synod.system.storage.power.PowerCuts.Moment.LOAD;
 import static io.synod.system.storage.power.PowerCuts.Moment.RECOVERY;
 import static io.synod.system.storage.power.PowerCuts.Moment.RETENTION;
-import static io.synod.system.storage.power.PowerCuts.Moment.SORTED_FILE;
+import static io.synod.system.storage.power.PowerCuts.Moment.SEGMENT;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.system.support.Requirement;
@@ -61,7 +61,7 @@ class PowerCutIT {
     @Test
     void embeddedMembersSurviveACutWhileAnyOfTheirFilesIsWritten() {
         new PowerCuts(new EmbeddedCluster(directory), directory, SEED).run(List.of(FIRST_START, FIRST_VALUE, RECOVERY,
-                CHECKPOINT, LOAD, SORTED_FILE, INDEX, RECOVERY, RETENTION, AFTER_RETENTION));
+                CHECKPOINT, LOAD, SEGMENT, INDEX, RECOVERY, RETENTION, AFTER_RETENTION));
     }
 
     @Test

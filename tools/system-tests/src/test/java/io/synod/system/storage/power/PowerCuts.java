@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Cuts the power of a whole cluster again and again, and has the model judge what applications saw. */
@@ -41,8 +43,8 @@ final class PowerCuts {
         LEARNERS_BEHIND,
         /** While a learner writes the first checkpoint of an object. */
         CHECKPOINT,
-        /** While a learner adds a large commit to its store as an SST file. */
-        SORTED_FILE,
+        /** While a learner begins a new segment, after it has finished a full one. */
+        SEGMENT,
         /** While a learner writes its index of streams. */
         INDEX,
         /** While a learner that has stored a snapshot appends to the checkpoints of objects, and then cuts its log. */
@@ -152,7 +154,10 @@ final class PowerCuts {
             }
             case FIRST_VALUE -> load.awaitProgress(1);
             case RECOVERY -> {
-                awaitNew(learner.resolve("store/engine"), ".*\\.sst|MANIFEST.*");
+                // A start writes its newest segment anew unless the mark covers it, and then overwrites its state.
+                File log = learner.resolve("store/log").toFile();
+                awaitNew("a file changes in " + log, () -> names(log, ".*").stream()
+                        .map(name -> name + " " + new File(log, name).lastModified()).collect(Collectors.toSet()));
                 pause(random.nextInt(10));
             }
             case LOAD, LEARNERS_BEHIND -> {
@@ -174,9 +179,9 @@ final class PowerCuts {
                 load.addRegister();
                 awaitNew(learner.resolve("checkpoints"), "forming.*|.*checkpoint");
             }
-            case SORTED_FILE -> {
+            case SEGMENT -> {
                 load.heavy(true);
-                awaitNew(learner.resolve("store"), "sorted.forming");
+                awaitNew(learner.resolve("store/log"), ".*\\.segment");
                 pause(random.nextInt(10));
             }
             case INDEX -> {
@@ -205,10 +210,14 @@ final class PowerCuts {
 
     /** Waits until a directory gets another file whose name matches. Some files exist only for milliseconds. */
     private static void awaitNew(Path directory, String name) {
-        Set<String> before = names(directory.toFile(), name);
+        awaitNew(name + " appears in " + directory, () -> names(directory.toFile(), name));
+    }
+
+    private static void awaitNew(String what, Supplier<Set<String>> look) {
+        Set<String> before = look.get();
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (before.containsAll(names(directory.toFile(), name))) {
-            assertThat(System.nanoTime() - deadline).as("%s appears in %s", name, directory).isNegative();
+        while (before.containsAll(look.get())) {
+            assertThat(System.nanoTime() - deadline).as(what).isNegative();
             LockSupport.parkNanos(LOOK_NANOS);
         }
     }
