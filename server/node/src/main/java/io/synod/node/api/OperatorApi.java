@@ -207,8 +207,8 @@ public final class OperatorApi {
             .problem(404, "There is no such copy, or it has no such file",
                     "the copy has no such file, or there is no such copy", NOT_FOUND)
             .problem(409, "The file was damaged after an earlier backup had checked it",
-                    "part of what this learner stored cannot be read (store/engine/000010.sst differs from its"
-                            + " checksum): take the copy of another learner",
+                    "part of what this learner stored cannot be read (store/log/0000000000000000001-7-5f3a9c0e1b2d4f68"
+                            + ".segment differs from its checksum): take the copy of another learner",
                     DAMAGED)
             .problem(416, "The range begins after the last byte, as when a finished download is resumed",
                     "the range begins after the last byte; the file has 232 bytes", BAD_REQUEST)
