@@ -1,6 +1,9 @@
 package sample;
 
+import io.synod.Append;
+import io.synod.Codec;
 import io.synod.Command;
+import io.synod.Log;
 import io.synod.Query;
 import io.synod.Replicated;
 import io.synod.Synod;
@@ -52,9 +55,14 @@ public class Main {
     public static void main(String[] args) throws IOException {
         try (Synod synod = EmbeddedSynod.member(0, args[1]).directory(Path.of(args[0])).start();
                 Replicated<Total> total = synod.replicate("total", Total.class, new InMemoryTotal())) {
-            // So many instances fill several blocks of an SST file, whose index then has evenly spread keys.
             for (int i = 0; i < 500; i++) {
                 total.call().addCent();
+            }
+            // Reading a stream opens the index of streams, which is the member's RocksDB.
+            Log<String> log = synod.log(Codec.TEXT);
+            log.append(Append.of("500").to("runs")).join();
+            if (log.stream("runs").read().values().size() * 500L != total.read().get()) {
+                throw new IllegalStateException("the stream lacks a run");
             }
             System.out.println("total " + total.read().get());
             System.in.readAllBytes();

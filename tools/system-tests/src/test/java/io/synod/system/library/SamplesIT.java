@@ -2,8 +2,9 @@ package io.synod.system.library;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.file.StoreFiles;
 import io.synod.protocol.NodeType;
-import io.synod.storage.RocksEngine;
+import io.synod.system.members.Release;
 import io.synod.system.support.FreePorts;
 import io.synod.system.support.Http;
 import io.synod.system.support.Synod;
@@ -24,12 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.rocksdb.ColumnFamilyDescriptor;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.DBOptions;
-import org.rocksdb.Options;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
 
 /**
  * Runs the applications in {@code tools/system-tests/samples} on Java 21, each among the libraries that Maven has
@@ -67,40 +62,16 @@ class SamplesIT {
         run(launch, 1000);
     }
 
+    /** RocksDB reads the release's store for its conversion, and keeps the index of streams from then on. */
     @Test
-    void aStoreGoesBackAndForthBetweenVersionsOfRocksDb() throws Exception {
+    void otherVersionsOfRocksDbConvertAStoreAndShareItsIndex() throws Exception {
         Path own = jars().stream().filter(SamplesIT::isEngine).findAny().orElseThrow();
-        int total = 0;
-        for (Path engine : List.of(own, otherEngine("9.7.3"), otherEngine("7.9.2"), own)) {
+        Path released = Release.last(getClass()).root().resolve("examples/ledger/target/lib");
+        int total = 500;
+        run(launchOn(own, StoreFiles.list(released)), total);
+        for (Path engine : List.of(otherEngine("7.9.2"), own, otherEngine("9.7.3"))) {
             total += 500;
-            run(launchOn(engine), total);
-        }
-    }
-
-    @Test
-    void filesOfAnEarlierReleaseAreNotCalledDamagedByAnOlderRocksDb() throws Exception {
-        List<String> own = launchOn(jars().stream().filter(SamplesIT::isEngine).findAny().orElseThrow());
-        run(own, 500);
-        writeInTheDefaultFormat(directory.resolve("data/learner/store/engine"));
-
-        try (Program refused = start(launchOn(otherEngine("9.7.3")), FreePorts.ofMember())) {
-            assertThat(refused.end(1)).contains("SynodException", "this process has RocksDB 9.7",
-                    "org.rocksdb:rocksdbjni 11.8 or later").doesNotContain("damaged", "empty directory");
-        }
-        run(own, 1000);
-    }
-
-    /** Leaves an SST file as Synod 0.3.0 wrote it, by writing a record once more. */
-    private static void writeInTheDefaultFormat(Path engine) throws RocksDBException {
-        List<ColumnFamilyHandle> families = new ArrayList<>();
-        try (Options usual = new Options();
-                DBOptions options = new DBOptions();
-                RocksDB db = RocksDB.open(options, engine.toString(), RocksDB
-                        .listColumnFamilies(usual, engine.toString()).stream().map(ColumnFamilyDescriptor::new)
-                        .toList(), families)) {
-            db.put(RocksEngine.IDENTITY, db.get(RocksEngine.IDENTITY));
-            db.compactRange();
-            families.forEach(ColumnFamilyHandle::close);
+            run(launchOn(engine, jars()), total);
         }
     }
 
@@ -124,9 +95,9 @@ class SamplesIT {
         return target("module-path").resolve("other-engines/rocksdbjni-" + version + ".jar");
     }
 
-    private static List<String> launchOn(Path engine) throws IOException {
+    private static List<String> launchOn(Path engine, List<Path> libraries) {
         Stream<Path> path = Stream.concat(Stream.of(target("module-path").resolve("classes"), engine),
-                jars().stream().filter(jar -> !isEngine(jar)));
+                libraries.stream().filter(jar -> !isEngine(jar)));
         return List.of("--class-path", path.map(Path::toString).collect(Collectors.joining(File.pathSeparator)), MAIN);
     }
 
