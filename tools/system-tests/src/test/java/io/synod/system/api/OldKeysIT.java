@@ -34,7 +34,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A retry is recognized at each door after the log's table has forgotten its key (rule U6). */
 @Tag(Tags.API)
-@Tag(Tags.SLOW)
 @Timeout(300)
 class OldKeysIT {
 
@@ -73,10 +72,6 @@ class OldKeysIT {
             assertThat(placesOfAll(cluster, log)).isEqualTo(first);
             assertThat(log.stream("payments", "person", "orders").read().values()).containsExactly("paid", "placed");
             assertThat(String.join("", log.stream("beside").read().values())).isEqualTo("abc".repeat(4));
-        }
-        try (ProcessCluster guarded =
-                ProcessCluster.restored(Files.createDirectory(directory.resolve("new")), Path.of(backup), "--tokens")) {
-            assertThat(guarded.submit("replica-0", "posted", "hello").status()).isEqualTo(401);
         }
     }
 

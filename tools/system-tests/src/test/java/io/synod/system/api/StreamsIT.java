@@ -30,7 +30,7 @@ class StreamsIT {
 
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final String BEYOND = "5000000:0";
-    private static final String LEARNER = "learner-0";
+    private static final String LEARNER = "replica-0";
     private static final String CLIENT = "client-0";
 
     @TempDir
@@ -43,7 +43,7 @@ class StreamsIT {
         String consumers;
         String streams;
         try (ProcessCluster cluster =
-                ProcessCluster.up(Files.createDirectory(directory.resolve("old")), "--acceptors", "1")) {
+                ProcessCluster.up(Files.createDirectory(directory.resolve("old")), "--replicas", "1")) {
             beforeCancelling = aConditionHoldsOnce(cluster);
             aWebSocketTakesLabelsAndAppends(cluster, beforeCancelling);
             whatExceedsALimitIsRefused(cluster);
@@ -58,7 +58,10 @@ class StreamsIT {
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
         try (ProcessCluster cluster =
-                ProcessCluster.restored(Files.createDirectory(directory.resolve("new")), backup, "--acceptors", "1")) {
+                ProcessCluster.restored(Files.createDirectory(directory.resolve("new")), backup, "--tokens")) {
+            cluster.post(LEARNER, "/api/values", "without a token").requireStatus(401);
+            String token = URI.create(Files.readString(cluster.synod().data().resolve("url")).strip()).getUserInfo();
+            cluster.useToken(token);
             cluster.post(CLIENT, "/api/appends", cancelling(beforeCancelling)).requireStatus(409);
             assertThat(valuesOf(cluster, "stream=booking-17")).containsExactly("booked", "cancelled");
             assertThat(cluster.get(LEARNER, "/api/consumers").json().at("/consumers/0/position").asString())

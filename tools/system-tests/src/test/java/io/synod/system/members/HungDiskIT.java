@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HungDiskIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
+    private static final long SICK_MILLIS = 5_000;
 
     @Test
     void noOtherReplicaMayStopUntilTheDiskSyncsAgain(@TempDir Path directory) throws IOException {
@@ -36,6 +37,8 @@ class HungDiskIT {
             assertThat(Commands.run(directory, SOON, List.of("mkfifo", "pipe")).exit()).isZero();
             Files.move(directory.resolve("pipe"), probe, StandardCopyOption.ATOMIC_MOVE);
 
+            // Asking by HTTP first spares the commands, each of which takes seconds of a processor.
+            Await.until("the disk is late", SOON, () -> syncAgeMillis(cluster) >= SICK_MILLIS);
             Await.until("status names the disk", SOON,
                     () -> synod.run("status").out().contains("replica-0 has a disk that has not synced"));
             assertThat(synod.run("status").exit()).isEqualTo(1);
@@ -46,9 +49,14 @@ class HungDiskIT {
 
             try (var _ = new RandomAccessFile(probe.toFile(), "rw")) {
                 Files.delete(probe);
+                Await.until("the disk syncs", SOON, () -> syncAgeMillis(cluster) < SICK_MILLIS);
                 awaitLeaveToStop(synod, "replica-2");
             }
         }
+    }
+
+    private static long syncAgeMillis(ProcessCluster cluster) {
+        return cluster.paxos("replica-0").requiredAt("/node/acceptorSyncAgeMillis").asLong();
     }
 
     private static void awaitLeaveToStop(Synod synod, String member) {

@@ -35,7 +35,6 @@ import org.springframework.util.FileSystemUtils;
 
 /** The commands of developers work from an empty folder, with only the connection string of a protected cluster. */
 @Tag(Tags.SECURITY)
-@Tag(Tags.SLOW)
 @Order(2)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // the fields are set before the first test
@@ -106,30 +105,38 @@ class CommandsByUrlIT {
     }
 
     @Test
-    void aLimitedTokenReadsAndWritesItsStreamsAndConsumers() throws IOException {
+    @Tag(Tags.SLOW)
+    void aLimitedTokenReadsAndWritesItsStreamsAndConsumers() {
         out("submit -s other foreign");
         String first = shop("submit -s shop-1 one");
         String second = shop("submit -s shop-1 --atomic two");
         assertThat(shop("tail -s shop-1* -r")).isEqualTo(second + first);
         assertThat(shop("tail -s shop-1 --consumer shop-mail -n 1")).isEqualTo(first);
         assertThat(shop("tail -s shop-1 --consumer shop-mail")).isEqualTo(second);
-        Map.of("earliest", first + second, "latest", "", second.substring(0, second.indexOf('\t')), second)
-                .forEach((position, rest) -> {
-                    shop("consumers set shop-mail " + position);
-                    assertThat(shop("tail -s shop-1 --consumer shop-mail")).as(position).isEqualTo(rest);
-                });
         assertThat(shop("consumers")).contains("shop-mail");
-        assertThat(shop("consumers delete shop-mail")).contains("is deleted");
         assertThat(shop("streams")).contains("shop-1").doesNotContain("other");
-
-        String lines = shop("export -s shop-1").replace("shop-1", "shop-2");
-        Files.writeString(folder.resolve("shop.jsonl"), lines);
-        shop("import shop.jsonl");
-        shop("import shop.jsonl");
-        assertThat(shop("export -s shop-2")).isEqualTo(lines).hasLineCount(2);
     }
 
     @Test
+    void aLimitedTokenMovesItsConsumersAndCopiesItsStreams() throws IOException {
+        String first = shop("submit -s shop-2 one");
+        String second = shop("submit -s shop-2 --atomic two");
+        Map.of("earliest", first + second, "latest", "", second.substring(0, second.indexOf('\t')), second)
+                .forEach((position, rest) -> {
+                    shop("consumers set shop-audit " + position);
+                    assertThat(shop("tail -s shop-2 --consumer shop-audit")).as(position).isEqualTo(rest);
+                });
+        assertThat(shop("consumers delete shop-audit")).contains("is deleted");
+
+        String lines = shop("export -s shop-2").replace("shop-2", "shop-3");
+        Files.writeString(folder.resolve("shop.jsonl"), lines);
+        shop("import shop.jsonl");
+        shop("import shop.jsonl");
+        assertThat(shop("export -s shop-3")).isEqualTo(lines).hasLineCount(2);
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
     void anImportPassesOverWhatTheLogHasAndCountsWhatWasErased() throws IOException {
         List<String> rows = Stream.of(1, 2, 3)
                 .map(id -> "{\"time\":\"2024-03-01T10:00:00Z\",\"streams\":[\"dump\"],\"headers\":{\"id\":\"" + id
@@ -161,6 +168,7 @@ class CommandsByUrlIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aLimitedOperatorErasesItsStream() {
         shop("submit -s shop-user secret");
         assertThat(shop("erase shop-user --yes --wait")).contains("is erased");
@@ -170,6 +178,7 @@ class CommandsByUrlIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aLimitedOperatorManagesItsObject() throws InterruptedException {
         try (var application = io.synod.Synod.connect(url); Locks locks = new Locks(application, "shop-locks")) {
             locks.acquire("door").close();
@@ -185,17 +194,27 @@ class CommandsByUrlIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void whatATokenMayNotDoIsRefusedWithTheReason() {
-        for (String line : List.of("submit plain", "submit --atomic -s other a", "tail -f", "tail -r", "export",
-                "consumers set other latest", "consumers set shop-a 2020-01-01T00:00:00Z", "objects snapshot other",
-                "erase other --yes")) {
-            assertFails(run(line + " --token-file shop.token"), REFUSED, "may not");
-        }
-        assertFails(run("submit a --token-file viewer.token"), REFUSED, "submitter");
+        requireRefusedToShop("submit --atomic -s other a", "tail -f", "consumers set other latest");
         assertFails(run("erase other --yes"), REFUSED, "operator");
     }
 
     @Test
+    void everyOtherCommandGivesTheReasonOfARefusalToo() {
+        requireRefusedToShop("submit plain", "tail -r", "export", "consumers set shop-a 2020-01-01T00:00:00Z",
+                "objects snapshot other", "erase other --yes");
+        assertFails(run("submit a --token-file viewer.token"), REFUSED, "submitter");
+    }
+
+    private void requireRefusedToShop(String... lines) {
+        for (String line : lines) {
+            assertFails(run(line + " --token-file shop.token"), REFUSED, "may not");
+        }
+    }
+
+    @Test
+    @Tag(Tags.SLOW)
     void aConnectionThatFailsIsExplainedInOneLine() throws IOException {
         String untrusted = url.substring(0, url.indexOf('?'));
         assertFails(developer.run("tail", "-f", "--url", url.replace(token, token + "x")), REFUSED, "401");
@@ -211,6 +230,7 @@ class CommandsByUrlIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aFollowerOutlastsItsTokenAndItsLearner() throws IOException {
         Synod.Running tail = developer
                 .startWithPipe(arguments("tail -f -n 3 -s news --consumer follower --token-file first.token"));
@@ -252,6 +272,7 @@ class CommandsByUrlIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aUrlWithOtherAddressesIsComparedByItsLog(@TempDir Path empty) throws IOException {
         String keys = "synod.token-file=" + folder + "/viewer.token\n";
         Path same = Files.writeString(empty.resolve("same"), keys + "synod.ca-file=" + home
@@ -278,6 +299,7 @@ class CommandsByUrlIT {
     }
 
     @Test
+    @Tag(Tags.SLOW)
     void aCopyOfTheDataDirectoryDoesNotReachTheOriginal(@TempDir Path copy) throws IOException {
         for (String name : List.of("cluster.properties", "run", "keys")) {
             FileSystemUtils.copyRecursively(home.resolve("data").resolve(name), copy.resolve(name));

@@ -56,6 +56,28 @@ class ErasureIT {
     @Test
     @Tag(Tags.SLOW)
     void aMarkerLeavesEveryFileOfAClusterUnderLoadAndOfItsBackups() throws IOException {
+        eraseUnderLoad((_, log, written) -> requireSameVerdicts(log, written));
+    }
+
+    @Test
+    void aMemberThatJoinsAfterAnErasureGetsNoMarkerAndTheSameHashes() throws IOException {
+        eraseUnderLoad((cluster, log, written) -> {
+            List<JsonNode> expected = ErasedLogs.read(cluster, FIRST);
+            cluster.synod().run("members", "add", "replica", "3").requireOk();
+            ErasedLogs.requireBeginning(cluster, "replica-3", expected);
+            assertThat(Traces.of(MARKER, cluster.synod().data())).isEmpty();
+            requireSameVerdicts(log, written);
+            requireHashesAgree(cluster, log);
+            assertThat(Traces.of(MARKER, cluster.synod().data())).as("the retry goes with the next erasure").isEmpty();
+        });
+    }
+
+    /** What a test does with the loaded cluster once the erasure is complete. */
+    private interface Afterwards {
+        void check(ProcessCluster cluster, Log<String> log, Written written);
+    }
+
+    private void eraseUnderLoad(Afterwards afterwards) throws IOException {
         Path incremental = directory.resolve("incremental");
         List<JsonNode> expected;
         try (ProcessCluster cluster = ProcessCluster.up(folder("old"), "--replicas", "3");
@@ -88,12 +110,7 @@ class ErasureIT {
             assertThat(log.stream(STREAM).read().values()).isEmpty();
             assertThat(log.stream("orders").read().values()).containsExactly("of another person");
 
-            cluster.synod().run("members", "add", "replica", "3").requireOk();
-            ErasedLogs.requireBeginning(cluster, "replica-3", expected);
-            assertThat(Traces.of(MARKER, cluster.synod().data())).isEmpty();
-            requireSameVerdicts(log, written);
-            requireHashesAgree(cluster, log);
-            assertThat(Traces.of(MARKER, cluster.synod().data())).as("the retry goes with the next erasure").isEmpty();
+            afterwards.check(cluster, log, written);
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }
         try (ProcessCluster cluster = ProcessCluster.restored(folder("new"), incremental, "--acceptors", "1")) {

@@ -58,7 +58,6 @@ class TrimIT {
 
         @Test
         @Order(1)
-        @Tag(Tags.SLOW)
         void aTrimIsRefusedUntilAllLearnersHoldTheInstance() {
             Feed feed = Feed.start(cluster.synod(), "-o", "64");
             feed.write(2_000);

@@ -60,6 +60,7 @@ public final class ProcessCluster implements AutoCloseable {
     private final ClusterProcesses processes;
     private final int portOffset;
     private final HttpClient http = HttpClient.newBuilder().connectTimeout(HTTP_MAX).build();
+    private volatile String token = "";
 
     private ProcessCluster(Synod synod, int portOffset) {
         this.synod = synod;
@@ -216,6 +217,11 @@ public final class ProcessCluster implements AutoCloseable {
         processes.signal(living(service), signal);
     }
 
+    /** Has all later HTTP calls of this object show a token. */
+    public void useToken(String token) {
+        this.token = token;
+    }
+
     public Http.Answer get(String service, String path) {
         return Http.call(http, request(service, path).GET().build());
     }
@@ -243,7 +249,9 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     private HttpRequest.Builder request(String service, String path) {
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPort(service) + path)).timeout(HTTP_MAX);
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPort(service) + path)).timeout(HTTP_MAX);
+        return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
     }
 
     /** Returns what a process says of itself. */

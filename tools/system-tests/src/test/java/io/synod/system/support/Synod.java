@@ -23,12 +23,13 @@ public final class Synod {
     private static final Path ROOT = Path.of(property("synod.root"));
     private static final String VERSION = property("synod.version");
     private static final Duration COMMAND_MAX = Duration.ofMinutes(2);
+    private static final String C1_ALONE = "-XX:TieredStopAtLevel=1";
     /**
      * JVM options for services whose start takes longer than their work. C2 would not pay, nor would the method handles
      * that reflection makes for each of Spring's calls. A virtual thread keeps its carrier within a native reflective
      * call, as when a controller waits for values, so there are more carriers than a test has such readers.
      */
-    public static final String QUICK_START = "-XX:TieredStopAtLevel=1 -Xms96m -Djdk.reflect.useNativeAccessorOnly=true"
+    public static final String QUICK_START = C1_ALONE + " -Xms96m -Djdk.reflect.useNativeAccessorOnly=true"
             + " -Djdk.virtualThreadScheduler.parallelism=16" + hugePagesOption();
 
     private final Path script;
@@ -55,8 +56,8 @@ public final class Synod {
     }
 
     /**
-     * Returns a launcher whose services have the JVM options that users get: for tests of the start itself, and of
-     * speed under load.
+     * Returns a launcher whose services and commands have the JVM options that users get: for tests of the start
+     * itself, and of speed under load.
      */
     public static Synod asShipped(Path directory, Map<String, String> environment) {
         return asShipped(ROOT.resolve("synod"), directory, environment);
@@ -162,6 +163,8 @@ public final class Synod {
         builder.environment().putAll(environment);
         if (quickStart) {
             builder.environment().merge("SYNOD_JAVA_OPTS", QUICK_START, (given, quick) -> quick + " " + given);
+            // The script gives some commands the optimizing compiler, which doubles the processor time of a short run.
+            builder.environment().merge("SYNOD_CLI_JAVA_OPTS", C1_ALONE, (given, quick) -> quick + " " + given);
         }
         try {
             return new Running(builder.start(), String.join(" ", arguments), out, err);
