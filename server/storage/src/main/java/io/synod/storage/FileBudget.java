@@ -16,7 +16,7 @@ public record FileBudget(long limit) {
     private static final int CONNECTIONS_MAX = 8_192;
     private static final int RESERVE = 2_048;
 
-    /** Each open segment keeps a kilobyte of its table in memory. */
+    /** Each open segment keeps up to 8 KiB of its table in memory, and up to 16 KiB that were read ahead. */
     private static final int SEGMENTS_MAX = 1_024;
 
     /** Returns the budget of this process. A system that does not tell its limit is taken to have just enough. */

@@ -1,6 +1,7 @@
 package io.synod.node.learner.index;
 
 import io.synod.node.learner.index.IndexEngine.Cursor;
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.StreamFilter;
@@ -10,12 +11,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@code p}</td><td>the progress</td></tr>
  * <tr><td>{@code s}, the first instance of a segment</td><td>nothing</td></tr>
  * <tr><td>{@code e}, the first instance of its segment, a stream's name, 0, an instance</td><td>the index of the
- *     stream's last value there, and the instance's time. Version 0.3.0 writes nothing here, and reads only the
- *     key</td></tr>
+ *     stream's last value there, the instance's time, and the {@link ValuePlaces} of the stream. Versions up to 0.7.0
+ *     write no places, and version 0.3.0 writes nothing here</td></tr>
  * <tr><td>{@code u}, and the rest as after {@code e}</td><td>nothing. The instance has a copy of a value of the stream,
  *     and does not deliver that copy</td></tr>
  * <tr><td>{@code t}, an instance</td><td>how many values and bytes the indexed log has before it</td></tr>
@@ -48,12 +50,14 @@ final class IndexTable {
     private static final byte UNDELIVERED = 'u';
     private static final byte[] NOTHING = {};
     private static final int HEAD_BYTES = 1 + Long.BYTES;
+    private static final int PLACES_AT = Integer.BYTES + Long.BYTES;
 
     /**
      * The search for a prefix looks at so many entries of a segment at most. A prefix that has more is found sooner in
      * the log itself.
      */
     private static final int PREFIX_ENTRIES_MAX = 20_000;
+    private static final int TOO_MANY = -1;
     private static final int CANDIDATES_MAX = 64;
 
     /**
@@ -65,10 +69,10 @@ final class IndexTable {
     /** How much the log has before an instance, counted from where the index began. */
     record Totals(long instance, long values, long bytes) {}
 
-    /** The only instances from one on and before an end that may have a value of a filter. */
-    record Candidates(long from, long end, NavigableSet<Long> instances) {
+    /** The only instances from one on and before an end that may have a value of a filter, and where those values lie. */
+    record Candidates(long from, long end, NavigableMap<Long, ValuePlaces> instances) {
 
-        static final Candidates NONE = new Candidates(0, 0, Collections.emptyNavigableSet());
+        static final Candidates NONE = new Candidates(0, 0, Collections.emptyNavigableMap());
 
         boolean covers(long instance) {
             return instance >= from && instance < end;
@@ -76,8 +80,19 @@ final class IndexTable {
 
         /** Returns the first candidate from an instance on, or the end; the instance itself if it is not covered. */
         long firstFrom(long instance) {
-            return covers(instance) ? Math.min(end, Objects.requireNonNullElse(instances.ceiling(instance), end))
+            return covers(instance) ? Math.min(end, Objects.requireNonNullElse(instances.ceilingKey(instance), end))
                     : instance;
+        }
+
+        /** As {@link #firstFrom}, backwards. Without a candidate it returns the instance before the covered ones. */
+        long lastUpTo(long instance) {
+            return covers(instance) ? Math.max(from - 1, Objects.requireNonNullElse(instances.floorKey(instance), 0L))
+                    : instance;
+        }
+
+        /** Outside the covered instances, the places of some of the filter's streams may be missing. */
+        ValuePlaces placesIn(long instance) {
+            return covers(instance) ? instances.getOrDefault(instance, ValuePlaces.ANYWHERE) : ValuePlaces.ANYWHERE;
         }
     }
 
@@ -103,7 +118,7 @@ final class IndexTable {
             for (cursor.seek(key(SEGMENT, 0)); isAt(cursor, SEGMENT); cursor.next()) {
                 segments.add(numberAt(cursor));
             }
-            Set<Long> damaged = new HashSet<>();
+            Map<Long, ValuePlaces> damaged = new HashMap<>();
             var unused = gather(cursor, DAMAGED, 0, Long.MAX_VALUE, damaged);
             hasDamaged = !damaged.isEmpty();
         }
@@ -139,6 +154,13 @@ final class IndexTable {
         ByteBuffer in = ByteBuffer.wrap(value);
         return in.hasRemaining() ? new StreamEnd(name, instance, in.getInt(), in.getLong())
                 : new StreamEnd(name, instance, StreamEnd.INDEX_UNKNOWN, 0);
+    }
+
+    /** Adds an instance with the places in its entry's value. */
+    private static void addTo(Map<Long, ValuePlaces> instances, long instance, byte[] value) {
+        ByteBuffer in = ByteBuffer.wrap(value);
+        instances.merge(instance, value.length <= PLACES_AT ? ValuePlaces.ANYWHERE
+                : ValuePlaces.decode(in.getLong(Integer.BYTES), in.position(PLACES_AT)), ValuePlaces::and);
     }
 
     /** Returns how far the table is; null if it is empty. */
@@ -182,9 +204,10 @@ final class IndexTable {
         return entry(segment, name, instance);
     }
 
-    void add(StreamEnd end) throws IOException {
-        engine.put(newEntry(end.name(), end.instance()),
-                ByteBuffer.allocate(Integer.BYTES + Long.BYTES).putInt(end.index()).putLong(end.millis()).array());
+    void add(StreamEnd end, ValuePlaces places) throws IOException {
+        ByteBuffer value = ByteBuffer.allocate(PLACES_AT + places.encodedBytesMax());
+        places.writeTo(value.putInt(end.index()).putLong(end.millis()));
+        engine.put(newEntry(end.name(), end.instance()), Arrays.copyOf(value.array(), value.position()));
     }
 
     /** Notes an instance that has a copy of a stream's value, and does not deliver that copy. */
@@ -200,8 +223,9 @@ final class IndexTable {
 
     /** Returns the last instance up to one that may deliver a value of a stream or have a copy; 0 if none does. */
     long lastCopyUpTo(Bytes name, long instance) throws IOException {
-        long last = Math.max(lastDamagedUpTo(instance), lastUpTo(new StreamFilter.Pattern(name, false), instance));
+        long last = lastDamagedUpTo(instance);
         try (Cursor cursor = engine.cursor()) {
+            last = Math.max(last, seekLast(cursor, name, instance));
             for (long segment : segments.headSet(instance, true).descendingSet()) {
                 cursor.seekForPrev(undelivered(entry(segment, name, instance)));
                 last = Math.max(last, instanceAt(cursor, undelivered(start(segment, name, 1).array())));
@@ -252,7 +276,7 @@ final class IndexTable {
      * most up to an end.
      */
     Candidates candidates(StreamFilter filter, long from, long end) throws IOException {
-        NavigableSet<Long> instances = new TreeSet<>();
+        NavigableMap<Long, ValuePlaces> instances = new TreeMap<>();
         try (Cursor cursor = engine.cursor()) {
             long complete = hasDamaged ? gather(cursor, DAMAGED, from, end, instances) : end;
             for (StreamFilter.Pattern pattern : filter.patterns()) {
@@ -267,33 +291,46 @@ final class IndexTable {
      * As {@link #gather}, for a prefix. Its entries are not in the order of instances, so one pass takes all that the
      * next segment with any has.
      */
-    private long gatherPrefix(Cursor cursor, Bytes prefix, long from, long end, Set<Long> instances)
+    private long gatherPrefix(Cursor cursor, Bytes prefix, long from, long end, Map<Long, ValuePlaces> instances)
             throws IOException {
-        List<Long> found = new ArrayList<>();
+        int found = 0;
         for (long segment : segments.tailSet(Objects.requireNonNullElse(segments.floor(from), from))) {
-            if (segment >= end || !found.isEmpty()) {
+            if (segment >= end || found > 0) {
                 return Math.min(segment, end);
             }
-            byte[] start = start(segment, prefix, 0).array();
-            cursor.seek(start);
-            int left = PREFIX_ENTRIES_MAX;
-            for (long at = instanceAt(cursor, start); at != 0; cursor.next(), at = instanceAt(cursor, start)) {
-                if (--left == 0) {
-                    instances.add(Math.max(from, segment));
-                    return Math.min(end, Math.max(from, segment) + 1);
-                }
-                if (at >= from && at < end) {
-                    found.add(at);
-                }
+            found = gatherIn(cursor, start(segment, prefix, 0).array(), from, end, instances);
+            if (found == TOO_MANY) {
+                instances.put(Math.max(from, segment), ValuePlaces.ANYWHERE);
+                return Math.min(end, Math.max(from, segment) + 1);
             }
-            instances.addAll(found);
         }
         return end;
     }
 
-    /** Adds the next instances of a name before an end, and returns the instance before which none is missing. */
-    private long gather(Cursor cursor, StreamFilter.Pattern pattern, long from, long end, Set<Long> instances)
+    /**
+     * Adds the instances from one on and before an end whose entries begin so, and returns the number of those entries.
+     * It adds none if it returns {@link #TOO_MANY}.
+     */
+    private static int gatherIn(Cursor cursor, byte[] start, long from, long end, Map<Long, ValuePlaces> instances)
             throws IOException {
+        List<Map.Entry<Long, byte[]>> found = new ArrayList<>();
+        cursor.seek(start);
+        int left = PREFIX_ENTRIES_MAX;
+        for (long at = instanceAt(cursor, start); at != 0; cursor.next(), at = instanceAt(cursor, start)) {
+            if (--left == 0) {
+                return TOO_MANY;
+            }
+            if (at >= from && at < end) {
+                found.add(Map.entry(at, cursor.value()));
+            }
+        }
+        found.forEach(entry -> addTo(instances, entry.getKey(), entry.getValue()));
+        return found.size();
+    }
+
+    /** Adds the next instances of a name before an end, and returns the instance before which none is missing. */
+    private long gather(Cursor cursor, StreamFilter.Pattern pattern, long from, long end,
+            Map<Long, ValuePlaces> instances) throws IOException {
         // A step to the next entry of a name costs far less than a seek.
         int left = CANDIDATES_MAX;
         for (long segment : segments.tailSet(Objects.requireNonNullElse(segments.floor(from), from))) {
@@ -306,7 +343,7 @@ final class IndexTable {
                 if (found >= end) {
                     return end;
                 }
-                instances.add(found);
+                addTo(instances, found, cursor.value());
                 if (--left == 0) {
                     return found + 1;
                 }
@@ -348,56 +385,66 @@ final class IndexTable {
 
     /** Returns the last instance up to one that could not be read when it was indexed; 0 if there is none. */
     long lastDamagedUpTo(long instance) throws IOException {
-        return hasDamaged ? lastUpTo(DAMAGED, instance) : 0;
-    }
-
-    /** Returns the last instance up to one that may have a value of a filter; 0 if none that is indexed has. */
-    long lastUpTo(StreamFilter filter, long instance) throws IOException {
-        long last = lastDamagedUpTo(instance);
-        for (StreamFilter.Pattern pattern : filter.patterns()) {
-            last = Math.max(last, lastUpTo(pattern, instance));
+        if (!hasDamaged) {
+            return 0;
         }
-        return last;
+        try (Cursor cursor = engine.cursor()) {
+            return seekLast(cursor, DAMAGED.name(), instance);
+        }
     }
 
-    private long lastUpTo(StreamFilter.Pattern pattern, long instance) throws IOException {
+    /** As {@link #candidates}, backwards: it returns the last ones up to an instance, and none before a first one. */
+    Candidates candidatesUpTo(StreamFilter filter, long first, long instance) throws IOException {
+        NavigableMap<Long, ValuePlaces> instances = new TreeMap<>();
         try (Cursor cursor = engine.cursor()) {
-            long end = instance;
-            for (long segment : segments.headSet(instance, true).descendingSet()) {
-                long found = lastIn(cursor, segment, pattern, end);
-                if (found != 0) {
-                    return found;
-                }
-                end = segment - 1;
+            long complete = hasDamaged ? gatherLast(cursor, DAMAGED.name(), instance, instances) : 0;
+            for (StreamFilter.Pattern pattern : filter.patterns()) {
+                complete = Math.max(complete, pattern.isPrefix()
+                        ? gatherLastOfPrefix(cursor, pattern.name(), instance, instances)
+                        : gatherLast(cursor, pattern.name(), instance, instances));
             }
+            return new Candidates(Math.max(complete, coveredFrom(first)), instance + 1, instances);
+        }
+    }
+
+    /** Adds the last instance of a name up to one, and returns it; 0 if there is none. */
+    private long gatherLast(Cursor cursor, Bytes name, long instance, Map<Long, ValuePlaces> instances)
+            throws IOException {
+        long found = seekLast(cursor, name, instance);
+        if (found != 0) {
+            addTo(instances, found, cursor.value());
+        }
+        return found;
+    }
+
+    /** Adds what the last segment with any has of a prefix, and returns the instance from which none is missing. */
+    private long gatherLastOfPrefix(Cursor cursor, Bytes prefix, long instance, Map<Long, ValuePlaces> instances)
+            throws IOException {
+        long last = instance;
+        for (long segment : segments.headSet(instance, true).descendingSet()) {
+            int found = gatherIn(cursor, start(segment, prefix, 0).array(), segment, last + 1, instances);
+            if (found == TOO_MANY) {
+                instances.put(last, ValuePlaces.ANYWHERE);
+                return last;
+            }
+            if (found > 0) {
+                return segment;
+            }
+            last = segment - 1;
         }
         return 0;
     }
 
-    /** Returns the last instance of a segment up to one that may match; 0 if there is none. */
-    private static long lastIn(Cursor cursor, long segment, StreamFilter.Pattern pattern, long instance)
-            throws IOException {
-        byte[] start = start(segment, pattern.name(), pattern.isPrefix() ? 0 : 1).array();
-        if (pattern.isPrefix()) {
-            return lastOfPrefix(cursor, start, instance);
-        }
-        cursor.seekForPrev(entry(segment, pattern.name(), instance));
-        return instanceAt(cursor, start);
-    }
-
-    private static long lastOfPrefix(Cursor cursor, byte[] start, long instance) throws IOException {
-        long nearest = 0;
-        cursor.seek(start);
-        for (int left = PREFIX_ENTRIES_MAX; left > 0; left--, cursor.next()) {
-            long found = instanceAt(cursor, start);
-            if (found == 0) {
-                return nearest;
-            }
-            if (found <= instance && found > nearest) {
-                nearest = found;
+    /** Moves a cursor to the last entry of a name up to an instance, and returns its instance; 0 if there is none. */
+    private long seekLast(Cursor cursor, Bytes name, long instance) throws IOException {
+        for (long segment : segments.headSet(instance, true).descendingSet()) {
+            cursor.seekForPrev(entry(segment, name, instance));
+            long found = instanceAt(cursor, start(segment, name, 1).array());
+            if (found != 0) {
+                return found;
             }
         }
-        return instance;
+        return 0;
     }
 
     /** Returns the instance of the entry at which a cursor is; 0 unless that entry's key begins so. */

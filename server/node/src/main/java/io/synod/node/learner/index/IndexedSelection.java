@@ -6,6 +6,7 @@ import io.synod.node.learner.index.IndexTable.Candidates;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.LabeledValue;
@@ -59,38 +60,45 @@ final class IndexedSelection implements Selection {
         return asks;
     }
 
-    @Override
-    public long firstFrom(long instance) {
+    private void forgetOtherLog() {
         LogId present = log.logId();
         if (!present.equals(candidatesOf)) {
             candidatesOf = present;
             stored = Candidates.NONE;
             recent = Candidates.NONE;
         }
-        long first = hasPrefix ? firstOfPrefix(instance) : firstOfNames(instance);
+    }
+
+    @Override
+    public long firstFrom(long instance) {
+        forgetOtherLog();
+        long first = instance;
+        long from;
+        do {
+            from = first;
+            first = hasPrefix ? firstOfPrefix(from) : firstOfNames(from);
+        } while (first > from && first == stored.end() && first <= log.last());
         // Retention may have dropped segments meanwhile, which the reader must be told.
         return instance >= log.first() ? first : instance;
     }
 
     private long firstOfNames(long instance) {
-        if (instance >= recent.end()) {
-            recent = index.recentCandidates(filter, instance);
-        }
-        if (recent.covers(instance)) {
-            return recent.firstFrom(instance);
-        }
         if (!stored.covers(instance)) {
-            stored = index.storedCandidates(filter, instance,
-                    instance < recent.from() ? recent.from() : Long.MAX_VALUE);
+            if (instance >= recent.end()) {
+                recent = index.recentCandidates(filter, instance);
+            }
+            if (recent.covers(instance)) {
+                return recent.firstFrom(instance);
+            }
+            stored = index.storedCandidates(filter, instance);
         }
-        long first = stored.firstFrom(instance);
-        return recent.firstFrom(first);
+        return stored.firstFrom(instance);
     }
 
     private long firstOfPrefix(long instance) {
         boolean hasHelped = stored.end() == instance && stored.end() - stored.from() > PREFIX_MISSES;
         if (!stored.covers(instance) && (hasHelped || asks()) && !isCommonAt(instance)) {
-            stored = index.storedCandidates(filter, instance, Long.MAX_VALUE);
+            stored = index.storedCandidates(filter, instance);
             missesMax = stored.end() == instance + 1 ? COMMON_PREFIX_MISSES : PREFIX_MISSES;
         }
         return stored.firstFrom(instance);
@@ -131,6 +139,15 @@ final class IndexedSelection implements Selection {
 
     @Override
     public long lastUpTo(long instance) {
-        return asks() ? index.lastUpTo(filter, instance) : instance;
+        forgetOtherLog();
+        if (!stored.covers(instance) && asks()) {
+            stored = index.storedCandidatesUpTo(filter, instance);
+        }
+        return stored.lastUpTo(instance);
+    }
+
+    @Override
+    public ValuePlaces placesIn(long instance) {
+        return stored.placesIn(instance);
     }
 }

@@ -4,12 +4,13 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.StreamFilter;
 import java.util.Collection;
-import java.util.NavigableSet;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * Indexes the newest instances in memory, also those that the table lacks so far. A ring has an entry for each stream
@@ -122,7 +123,7 @@ final class RecentStreams {
 
     /** Returns the candidates for a filter without prefixes. They may begin later than the given instance. */
     synchronized IndexTable.Candidates candidates(StreamFilter filter, long from) {
-        NavigableSet<Long> found = new TreeSet<>();
+        NavigableMap<Long, ValuePlaces> found = new TreeMap<>();
         long complete = Math.max(from, first);
         for (StreamFilter.Pattern pattern : filter.patterns()) {
             complete = gather(pattern.name().hashCode(), complete, found);
@@ -132,7 +133,7 @@ final class RecentStreams {
 
     /** Adds the instances of a hash from one on, and returns the instance from which none is missing. */
     @GuardedBy("this")
-    private long gather(int hash, long from, Set<Long> found) {
+    private long gather(int hash, long from, Map<Long, ValuePlaces> found) {
         long overwritten = Math.max(0, newest - instances.length);
         long entry = heads[hash & (heads.length - 1)];
         for (int steps = 0; entry > overwritten && instances[slotOf(entry)] >= from; steps++) {
@@ -141,7 +142,7 @@ final class RecentStreams {
                 return instances[slot] + 1;
             }
             if (hashes[slot] == hash) {
-                found.add(instances[slot]);
+                found.put(instances[slot], ValuePlaces.ANYWHERE);
             }
             entry -= distances[slot];
         }

@@ -9,6 +9,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.log.Selection;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
@@ -27,8 +28,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the instances that have values of a stream. A task follows the delivered log, from the first use
- * of streams at this learner on, so a log without streams pays nothing. The index only spares readers instances: what
+ * Finds the values of a stream in the log. A task follows the delivered log, from the first use of streams at this
+ * learner on, so a log without streams pays nothing. The index only spares readers instances and parts of them: what
  * it does not cover they search in the log, and an index that fails is made again. Only a list of streams has to wait
  * for the index. Thread-safe.
  */
@@ -200,8 +201,9 @@ public final class StreamIndex implements AutoCloseable {
     private static int add(Delivered delivered, IndexTable opened, RecentStreams newest) throws IOException {
         Map<Bytes, StreamEnd> streams = StreamEnd.allIn(delivered);
         newest.add(delivered.instance(), streams.keySet());
+        Map<Bytes, ValuePlaces> places = streams.isEmpty() ? Map.of() : ValuePlaces.allIn(delivered);
         for (StreamEnd stream : streams.values()) {
-            opened.add(stream);
+            opened.add(stream, places.getOrDefault(stream.name(), ValuePlaces.ANYWHERE));
         }
         for (Bytes stream : StreamCopies.undeliveredIn(delivered)) {
             opened.addUndelivered(stream, delivered.instance());
@@ -322,20 +324,22 @@ public final class StreamIndex implements AutoCloseable {
             return IndexTable.Candidates.NONE;
         }
         newest.catchUp();
-        return newest.candidates(filter, from);
+        // Only the table knows where values lie, so it answers for the instances that must be read from the disk.
+        IndexTable.Progress indexed = progress;
+        return newest.candidates(filter,
+                indexed == null ? from : Math.max(from, Math.min(log.firstInMemory(), indexed.end().instance())));
     }
 
-    /** Returns what the table knows about a filter from an instance on, and at most up to an end. */
-    IndexTable.Candidates storedCandidates(StreamFilter filter, long from, long end) {
+    /** Returns what the table knows about a filter from an instance on. */
+    IndexTable.Candidates storedCandidates(StreamFilter filter, long from) {
         return ask(from, IndexTable.Candidates.NONE,
-                (opened, indexed) -> opened.candidates(filter, from, Math.min(end, indexed.end().instance())));
+                (opened, indexed) -> opened.candidates(filter, from, indexed.end().instance()));
     }
 
-    /** Returns the last instance up to one that may have a value of a filter. */
-    long lastUpTo(StreamFilter filter, long instance) {
-        return ask(instance, instance,
-                (opened, indexed) -> Math.max(opened.coveredFrom(indexed.first()) - 1,
-                        opened.lastUpTo(filter, instance)));
+    /** Returns what the table knows about a filter up to an instance. */
+    IndexTable.Candidates storedCandidatesUpTo(StreamFilter filter, long instance) {
+        return ask(instance, IndexTable.Candidates.NONE,
+                (opened, indexed) -> opened.candidatesUpTo(filter, indexed.first(), instance));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.part.ClusterClock;
 import io.synod.node.policy.erasure.Erasures;
@@ -361,6 +362,24 @@ public final class DeliveredLog {
         } catch (RecordDamagedException e) {
             return null;
         }
+    }
+
+    /** Returns an instance with only the values at some places; null if the reader must {@link #get} all of it. */
+    @Nullable
+    Delivered valuesAt(long instance, ValuePlaces places) {
+        if (instance > last || instance < first()) {
+            return null;
+        }
+        Erasures mask = erasures.mask();
+        Delivered values = places.read(instance, (fromEnd, length) -> {
+            byte[] part = window.readPart(instance, fromEnd, length);
+            return part.length > 0 ? part : store.readPart(instance, fromEnd, length);
+        });
+        if (values == null) {
+            return null;
+        }
+        ScanTurns.onRead(values);
+        return mask.mask(values);
     }
 
     /** Returns the end of a range for a store that lacks it, as far as it can be read here. */

@@ -4,6 +4,7 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ValueRun;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.Timestamps;
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.LogEntry;
@@ -29,11 +30,16 @@ public final class LogSearch {
         long bytesLeft = readBytesMax;
         long lookedAt = 0;
         for (int count = 0; count < DeliveredLog.INSTANCES_A_READ && lookedAt < DeliveredLog.BYTES_A_READ; count++) {
-            Delivered delivered = log.following(instance, valuesLeft < valuesMax);
+            ValuePlaces places = selection.placesIn(instance);
+            if ((valuesLeft <= 0 || bytesLeft <= 0) && places.areKnown()) {
+                break;
+            }
+            Delivered delivered = valuesAt(log, instance, places, valuesLeft, bytesLeft);
+            delivered = delivered != null ? delivered : log.following(instance, valuesLeft < valuesMax);
             if (delivered == null) {
                 break;
             }
-            lookedAt += delivered.batch().length();
+            lookedAt += delivered.batch().length() + places.bytes();
             long stamp = LogEntry.Timestamp.stampOf(delivered.batch());
             consumer.time(stamp);
             boolean isAdmitted = selection.admits(LogEntry.Timestamp.millisOf(stamp));
@@ -63,6 +69,15 @@ public final class LogSearch {
             skipped = 0;
         }
         return new LogPosition(instance, skipped);
+    }
+
+    /**
+     * Returns an instance with only its wanted values; null if the reader needs the whole instance. A read that may end
+     * among those values does, since only the whole instance shows where its appends end (rule T2).
+     */
+    private static @Nullable Delivered valuesAt(DeliveredLog log, long instance, ValuePlaces places, int valuesLeft,
+            long bytesLeft) {
+        return places.areWithin(valuesLeft, bytesLeft) ? log.valuesAt(instance, places) : null;
     }
 
     private static long firstWanted(DeliveredLog log, long instance, Selection selection) {
@@ -95,9 +110,13 @@ public final class LogSearch {
         for (int left = DeliveredLog.INSTANCES_A_READ; left > 0
                 && lookedAt < DeliveredLog.BYTES_A_READ; left--, instance--) {
             instance = selection.lastUpTo(instance);
-            Delivered delivered;
+            ValuePlaces places = selection.placesIn(instance);
+            if ((valuesLeft <= 0 || bytesLeft <= 0) && places.areKnown() && instance >= log.first()) {
+                break;
+            }
+            Delivered delivered = valuesAt(log, instance, places, valuesLeft, bytesLeft);
             try {
-                delivered = retained(log, instance);
+                delivered = delivered != null ? delivered : retained(log, instance);
             } catch (RecordDamagedException e) {
                 if (valuesLeft == valuesMax) {
                     throw e;
@@ -108,7 +127,7 @@ public final class LogSearch {
                 // The log may have got earlier instances since, which this read has not seen.
                 return LogPosition.atStartOf(Math.max(instance + 1, log.first()));
             }
-            lookedAt += delivered.batch().length();
+            lookedAt += delivered.batch().length() + places.bytes();
             consumer.time(LogEntry.Timestamp.stampOf(delivered.batch()));
             for (Found found : valuesOf(delivered, instance == before.instance() ? before.index() : Integer.MAX_VALUE)
                     .reversed()) {

@@ -1,5 +1,6 @@
 package io.synod.node.learner.log;
 
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.LabeledValue;
 import org.jspecify.annotations.Nullable;
@@ -45,5 +46,10 @@ public interface Selection {
     /** Returns the last instance up to this one that may have a wanted value. It may lie before the log's beginning. */
     default long lastUpTo(long instance) {
         return instance;
+    }
+
+    /** Returns where all wanted values lie in the instance that {@link #firstFrom} or {@link #lastUpTo} has returned. */
+    default ValuePlaces placesIn(long instance) {
+        return ValuePlaces.ANYWHERE;
     }
 }

@@ -1,6 +1,7 @@
 package io.synod.node.learner.log;
 
 import io.synod.cluster.TimeGate;
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.protocol.stream.LabeledValue;
 import org.jspecify.annotations.Nullable;
 
@@ -30,5 +31,10 @@ public record SelectionSince(Selection values, TimeGate gate) implements Selecti
     @Override
     public long lastUpTo(long instance) {
         return values.lastUpTo(instance);
+    }
+
+    @Override
+    public ValuePlaces placesIn(long instance) {
+        return values.placesIn(instance);
     }
 }

@@ -1,5 +1,6 @@
 package io.synod.node.learner.log;
 
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
@@ -51,5 +52,10 @@ final class WithoutErased implements Selection {
     @Override
     public long lastUpTo(long instance) {
         return values.lastUpTo(instance);
+    }
+
+    @Override
+    public ValuePlaces placesIn(long instance) {
+        return values.placesIn(instance);
     }
 }

@@ -1,5 +1,6 @@
 package io.synod.node.learner.log;
 
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.stream.LabeledValue;
 import org.jspecify.annotations.Nullable;
@@ -30,5 +31,10 @@ public record WithoutGivenUp(Selection values, InstanceRanges givenUp, Runnable 
             first = values.firstFrom(givenUp.around(first).last() + 1);
         }
         return first;
+    }
+
+    @Override
+    public ValuePlaces placesIn(long instance) {
+        return values.placesIn(instance);
     }
 }

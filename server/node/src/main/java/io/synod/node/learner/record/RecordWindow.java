@@ -277,6 +277,26 @@ public final class RecordWindow {
         return delivered;
     }
 
+    /**
+     * Returns some bytes of the record of an instance that is retained or kept.
+     *
+     * @param fromEnd how many bytes before the record's end the first wanted byte lies
+     * @return an empty array if the window lacks the bytes, or if any record was replaced meanwhile
+     */
+    public byte[] readPart(long instance, int fromEnd, int length) {
+        if (instance > last || instance < kept) {
+            return new byte[0];
+        }
+        long before = replacements.get();
+        long end = offsetOf(instance + 1);
+        if (length > fromEnd || fromEnd > end - offsetOf(instance) || isGone(instance)) {
+            return new byte[0];
+        }
+        byte[] part = new byte[length];
+        copy(end - fromEnd, ByteBuffer.wrap(part));
+        return isGone(instance) || before % 2 != 0 || before != replacements.get() ? new byte[0] : part;
+    }
+
     /** Copies a record, and copies it again if any record was replaced meanwhile. */
     private byte[] copyOf(long instance, long offset, int length) {
         while (true) {

@@ -28,10 +28,15 @@ final class RecordInput {
 
     /** Reads the part of a file between two offsets. */
     RecordInput(SegmentFormat format, Source source, long start, long end) {
+        this(format, source, start, end, BUFFER_BYTES_MAX);
+    }
+
+    /** @param bufferBytes how many bytes are read at once at most; at least a chunk with its checksum */
+    RecordInput(SegmentFormat format, Source source, long start, long end, int bufferBytes) {
         this.format = format;
         this.source = source;
         this.end = end;
-        this.buffer = ByteBuffer.allocate(Math.clamp(end - start, 0, BUFFER_BYTES_MAX)).limit(0);
+        this.buffer = ByteBuffer.allocate(Math.clamp(end - start, 0, bufferBytes)).limit(0);
     }
 
     /** Returns the index in the buffer of some bytes, which must lie before the end. */

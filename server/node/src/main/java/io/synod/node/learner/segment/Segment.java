@@ -9,6 +9,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +22,21 @@ final class Segment {
 
     private static final int PLACES_A_CHUNK = SegmentFormat.CHUNK_BYTES / Long.BYTES;
 
-    /** The place of a full segment's table, and the chunk of it that was read last. */
+    /** So many chunks of a table stay in memory. They have all places of a segment whose records have 16 KiB. */
+    private static final int TABLE_CHUNKS_KEPT = 8;
+
+    /** A reader of consecutive records reads so many bytes at once, if the records are much smaller. */
+    private static final int AHEAD_BYTES = 16 << 10;
+
+    /** One chunk of a full segment's table, and the place of that table. */
     private record Table(Place place, int chunk, ByteBuffer entries) {}
+
+    /**
+     * What the last read of a small record leaves to the next one.
+     *
+     * @param input has the bytes after that record; null unless that read followed its predecessor too
+     */
+    private record Ahead(long instance, @Nullable RecordInput input) {}
 
     @FunctionalInterface
     private interface Operation {
@@ -32,7 +47,9 @@ final class Segment {
     private final SegmentFormat format;
     private final Consumer<Segment> onOpened;
     private volatile @Nullable FileChannel channel;
-    private volatile @Nullable Table table;
+    private volatile @Nullable Place tablePlace;
+    private final AtomicReferenceArray<@Nullable Table> tableChunks = new AtomicReferenceArray<>(TABLE_CHUNKS_KEPT);
+    private final AtomicReference<@Nullable Ahead> ahead = new AtomicReference<>();
 
     /** Is set while the file grows, and after its table has proved unusable. */
     private volatile @Nullable Places places;
@@ -74,7 +91,33 @@ final class Segment {
         if (place == null) {
             return new byte[0];
         }
-        return sound(new RecordInput(format, this::read, place.offset(), place.end()).read(instance, place), place);
+        byte[] record = place.length() < AHEAD_BYTES / 4 ? readAhead(instance, place) : null;
+        return record != null ? record
+                : sound(new RecordInput(format, this::read, place.offset(), place.end()).read(instance, place), place);
+    }
+
+    /** Returns a record of a full segment if its predecessor was read last; null if it must be read alone. */
+    private byte @Nullable [] readAhead(long instance, Place place) {
+        Ahead former = ahead.getAndSet(null);
+        Place table = tablePlace;
+        if (former == null || former.instance + 1 != instance || table == null) {
+            ahead.set(new Ahead(instance, null));
+            return null;
+        }
+        RecordInput input = former.input != null ? former.input
+                : new RecordInput(format, this::read, place.offset(), table.offset(), AHEAD_BYTES);
+        try {
+            byte[] record = input.read(instance, place);
+            ahead.set(record == null || place.end() == table.offset() ? null : new Ahead(instance, input));
+            if (channel == null) {
+                // An erasure may have retired the file meanwhile, and its values must leave memory too.
+                ahead.set(null);
+            }
+            return record;
+        } catch (IOException e) {
+            // The sector that cannot be read may belong to a later record.
+            return null;
+        }
     }
 
     /** Reads as {@link LogTable#readPart} does. */
@@ -143,17 +186,19 @@ final class Segment {
     /** Returns the table with the chunk of an entry, or with its last chunk; null if the table cannot be read. */
     private @Nullable Table tableAt(long index) throws ResourceExhaustedException {
         try {
-            Table known = table;
-            Place place = known == null ? findTable() : known.place;
+            Place found = tablePlace;
+            Place place = found == null ? findTable() : found;
             if (place == null) {
                 return null;
             }
             int chunk = (int) Math.min(index / PLACES_A_CHUNK, (place.length() - 1) / SegmentFormat.CHUNK_BYTES);
-            if (known == null || known.chunk != chunk) {
+            Table known = tableChunks.get(chunk % TABLE_CHUNKS_KEPT);
+            if (found == null || known == null || known.chunk != chunk) {
                 int from = chunk * SegmentFormat.CHUNK_BYTES;
                 byte[] entries = readPart(place, from, Math.min(SegmentFormat.CHUNK_BYTES, place.length() - from));
                 known = entries == null ? null : new Table(place, chunk, ByteBuffer.wrap(entries));
-                table = known;
+                tableChunks.set(chunk % TABLE_CHUNKS_KEPT, known);
+                tablePlace = known == null ? null : place;
             }
             return known;
         } catch (ResourceExhaustedException e) {
@@ -278,7 +323,11 @@ final class Segment {
             open = channel;
             channel = null;
         }
-        table = null;
+        tablePlace = null;
+        ahead.set(null);
+        for (int i = 0; i < TABLE_CHUNKS_KEPT; i++) {
+            tableChunks.set(i, null);
+        }
         if (open != null) {
             close(open);
         }

@@ -513,6 +513,11 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     @Override
+    public byte[] readPart(long instance, int fromEnd, int length) {
+        return records.readPart(instance, fromEnd, length);
+    }
+
+    @Override
     public @Nullable LearnerSnapshot snapshotAtOrBelow(long instance) {
         return records.snapshotAtOrBelow(instance);
     }

@@ -100,6 +100,16 @@ public interface LearnerStore extends AutoCloseable {
     Delivered read(long instance);
 
     /**
+     * Returns some bytes of the record of a durable instance, without loading the rest.
+     *
+     * @param fromEnd how many bytes before the record's end the first wanted byte lies
+     * @return an empty array if the bytes cannot be read; {@link #read} then tells why
+     */
+    default byte[] readPart(long instance, int fromEnd, int length) {
+        return new byte[0];
+    }
+
+    /**
      * Returns the newest kept, durable snapshot at or below an instance; null if there is none.
      *
      * @throws RecordDamagedException if the snapshot is kept but unreadable

@@ -137,6 +137,20 @@ final class StoredRecords {
         }
     }
 
+    /** Reads as {@link LearnerStore#readPart} does. */
+    byte[] readPart(long instance, int fromEnd, int length) {
+        // No erasure can rewrite a damaged record, so its sound chunks may have erased values.
+        if (instance < first || instance > stored || damage.holes().contains(instance)) {
+            return new byte[0];
+        }
+        try {
+            return bytes(instance, (open, at) -> open.readPart(at, fromEnd, length));
+        } catch (IOException e) {
+            // The read of the whole record follows, and tells damage from a cut and from an error of the host.
+            return new byte[0];
+        }
+    }
+
     /**
      * Reads an instance from the table; returns null if the table has no record of it.
      *
@@ -187,16 +201,22 @@ final class StoredRecords {
         return decoded(instance, LogTable::readSnapshot, LogRecords::snapshot);
     }
 
-    /** Reads from the table, unless it is closed. */
     private <T> @Nullable T decoded(long instance, RecordReader reader, BiFunction<Long, byte[], T> decoder)
             throws IOException {
-        tableUse.readLock().lock();
         try {
-            LogTable open = table;
-            byte[] record = open == null ? new byte[0] : reader.read(open, instance);
+            byte[] record = bytes(instance, reader);
             return record.length == 0 ? null : decoder.apply(instance, record);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Reads from the table, unless it is closed. */
+    private byte[] bytes(long instance, RecordReader reader) throws IOException {
+        tableUse.readLock().lock();
+        try {
+            LogTable open = table;
+            return open == null ? new byte[0] : reader.read(open, instance);
         } finally {
             tableUse.readLock().unlock();
         }

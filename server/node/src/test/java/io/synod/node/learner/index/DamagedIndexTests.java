@@ -122,7 +122,7 @@ class DamagedIndexTests {
         List<Object> answers = new ArrayList<>();
         for (long instance = 1; instance < INSTANCES; instance += INSTANCES / 10) {
             answers.add(table.candidates(FILTER, instance, INSTANCES));
-            answers.add(table.lastUpTo(FILTER, instance));
+            answers.add(table.candidatesUpTo(FILTER, 1, instance).lastUpTo(instance));
             answers.add(String.valueOf(table.totalsFrom(instance)));
         }
         answers.add(new IndexedNames(table, log, INSTANCES).list(ALL_NAMES, STREAMS));

@@ -1,5 +1,6 @@
 package io.synod.node.learner.index;
 
+import static io.synod.node.learner.record.ValuePlaces.ANYWHERE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -10,8 +11,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +56,7 @@ class IndexTableTests {
                     expected.add(instance);
                     continue;
                 }
-                table.add(new StreamEnd(Bytes.ofUtf8(stream), instance, 0, 0));
+                table.add(new StreamEnd(Bytes.ofUtf8(stream), instance, 0, 0), ANYWHERE);
                 if (names.equals("a*") ? stream.startsWith("a") : List.of(names.split(",", -1)).contains(stream)) {
                     expected.add(instance);
                 }
@@ -66,12 +68,19 @@ class IndexTableTests {
         try (IndexEngine engine = RocksIndexEngine.open(directory)) {
             IndexTable table = new IndexTable(engine);
             assertThat(forwards(table, filter)).isEqualTo(expected);
-            List<Long> backwards = new ArrayList<>();
-            for (long found = table.lastUpTo(filter, END); found > 0; found = table.lastUpTo(filter, found - 1)) {
-                backwards.add(found);
-            }
-            assertThat(backwards).isEqualTo(expected.reversed());
+            assertThat(backwards(table, filter)).isEqualTo(expected.reversed());
         }
+    }
+
+    private static List<Long> backwards(IndexTable table, StreamFilter filter) throws IOException {
+        List<Long> met = new ArrayList<>();
+        for (long last = END; last > 0;) {
+            IndexTable.Candidates candidates = table.candidatesUpTo(filter, 1, last);
+            for (last = candidates.lastUpTo(last); candidates.covers(last); last = candidates.lastUpTo(last - 1)) {
+                met.add(last);
+            }
+        }
+        return met;
     }
 
     private static List<Long> forwards(IndexTable table, StreamFilter filter) throws IOException {
@@ -94,7 +103,7 @@ class IndexTableTests {
             IndexTable table = new IndexTable(engine);
             for (long first = 10; first <= 30; first += 10) {
                 table.beginSegment(first);
-                table.add(new StreamEnd(first == 30 ? Bytes.ofUtf8("bob") : ann, first, 0, 0));
+                table.add(new StreamEnd(first == 30 ? Bytes.ofUtf8("bob") : ann, first, 0, 0), ANYWHERE);
                 table.addUndelivered(ann, first + 5);
             }
             table.addDamaged(37);
@@ -127,14 +136,14 @@ class IndexTableTests {
             IndexTable table = new IndexTable(engine);
             table.beginSegment(1);
             for (int stream = 0; stream <= 20_000; stream++) {
-                table.add(new StreamEnd(Bytes.ofUtf8("s" + stream), 5, 0, 0));
+                table.add(new StreamEnd(Bytes.ofUtf8("s" + stream), 5, 0, 0), ANYWHERE);
             }
             table.beginSegment(10);
             engine.commit();
 
-            assertThat(table.lastUpTo(filter, 12)).isEqualTo(9);
+            assertThat(table.candidatesUpTo(filter, 1, 12).lastUpTo(12)).isEqualTo(9);
             assertThat(table.candidates(filter, 2, 12))
-                    .isEqualTo(new IndexTable.Candidates(2, 3, new TreeSet<>(List.of(2L))));
+                    .isEqualTo(new IndexTable.Candidates(2, 3, new TreeMap<>(Map.of(2L, ANYWHERE))));
         }
     }
 }

@@ -88,9 +88,9 @@ class StreamIndexTests {
     @Test
     void anInstanceThatIsNotIndexedYetOrDamagedMayHaveAnyStream() throws InterruptedException {
         assertThat(index.lastIndexed()).isEqualTo(LAST - 1);
-        assertThat(List.of(LAST, LAST - 1, 49L, 11L)).map(at -> index.lastUpTo(ANN, at))
+        assertThat(List.of(LAST, LAST - 1, 49L, 11L)).map(at -> index.storedCandidatesUpTo(ANN, at).lastUpTo(at))
                 .containsExactly(LAST, 100L, 20L, 10L);
-        assertThat(index.storedCandidates(ANN, 101, 999).firstFrom(101)).isEqualTo(LAST);
+        assertThat(index.storedCandidates(ANN, 101).firstFrom(101)).isEqualTo(LAST);
         assertThat(index.forEachStreamIn(21, LAST, (_, _) -> {})).isFalse();
         assertThat(index.forEachStreamIn(20, 30, (_, _) -> {})).isFalse();
         assertThat(index.forEachStreamIn(21, 30, (_, _) -> {})).isTrue();
@@ -102,7 +102,7 @@ class StreamIndexTests {
         period = 70;
         when(log.logId()).thenReturn(new LogId(9));
 
-        assertThat(index.lastUpTo(ANN, 70)).isEqualTo(70);
+        assertThat(index.storedCandidatesUpTo(ANN, 70).lastUpTo(70)).isEqualTo(70);
         assertThat(copies()).containsExactly(LAST, 70L, 20L);
     }
 

@@ -1,5 +1,6 @@
 package io.synod.node.learner.index;
 
+import static io.synod.node.learner.record.ValuePlaces.ANYWHERE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.anyLong;
@@ -167,15 +168,15 @@ class StreamListTests {
                     table.beginSegment(delivered.instance());
                 }
                 for (StreamEnd end : StreamEnd.allIn(delivered).values()) {
-                    table.add(end);
+                    table.add(end, ANYWHERE);
                 }
             }
             for (String beyond : List.of("a", "a-b-", "new")) {
-                table.add(new StreamEnd(Bytes.ofUtf8(beyond), 1_001, 0, 0));
+                table.add(new StreamEnd(Bytes.ofUtf8(beyond), 1_001, 0, 0), ANYWHERE);
             }
             // These bytes are no names, and the second stands among the keys of the stream a.
             for (byte[] bytes : List.of(new byte[] {'a', -1}, new byte[] {'a', 0}, new byte[] {'a', '*'})) {
-                table.add(new StreamEnd(Bytes.wrap(bytes), 1_000, 0, 0));
+                table.add(new StreamEnd(Bytes.wrap(bytes), 1_000, 0, 0), ANYWHERE);
             }
             table.commit(new IndexTable.Progress(LOG, 1, new IndexTable.Totals(1_002, 0, 0), 0, 1_002));
             assertLists((range, limit) -> new IndexedNames(table, log, 1_000).list(range, limit), 1, "", 7);

@@ -10,6 +10,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.log.Selection;
+import io.synod.node.learner.record.ValuePlaces;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -25,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -203,7 +204,8 @@ class StreamReadsTests {
         RecentStreams recent = new RecentStreams(Logs.inMemory(entries, Long.MAX_VALUE), 1);
         LongStream.rangeClosed(1, 600).forEach(at -> recent.add(at, List.of(Bytes.ofUtf8(at % 2 == 0 ? "a" : "b"))));
 
-        var even = new TreeSet<>(LongStream.rangeClosed(covered, 600).filter(at -> at % 2 == 0).boxed().toList());
+        var even = new TreeMap<Long, ValuePlaces>();
+        LongStream.rangeClosed(covered, 600).filter(at -> at % 2 == 0).forEach(at -> even.put(at, ValuePlaces.ANYWHERE));
         for (long from : List.of(1L, covered + 1)) {
             assertThat(recent.candidates(StreamFilter.of(List.of("a")), from))
                     .isEqualTo(new IndexTable.Candidates(Math.max(from, covered), 601, even));
