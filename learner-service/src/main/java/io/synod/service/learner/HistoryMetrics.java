@@ -16,11 +16,11 @@ record HistoryMetrics(LearnerPart learner) implements MeterBinder {
     public void bindTo(MeterRegistry registry) {
         Meters meters = new Meters(registry);
         meters.gauge("paxos.learner.store.damaged", () -> learner.storeProbe().damage() == null ? 0 : 1);
-        Scrubber scrubber = learner.repairs().scrubber();
-        MissingInstances instances = learner.repairs().instances();
-        if (scrubber == null || instances == null) {
+        if (!learner.hasDisk()) {
             return;
         }
+        Scrubber scrubber = learner.repairs().scrubber();
+        MissingInstances instances = learner.repairs().instances();
         ofCensus(meters, "paxos.learner.history.copies", census -> {
             Census.Copies least = census.leastProtected();
             return least == null ? Double.NaN : least.copies();
@@ -32,7 +32,7 @@ record HistoryMetrics(LearnerPart learner) implements MeterBinder {
         ofCensus(meters, "paxos.learner.history.lost.instances",
                 census -> census.lost().minus(census.givenUp()).count());
         ofCensus(meters, "paxos.learner.hole.instances",
-                census -> learner.repairs().holdings().own().holes().minus(census.givenUp()).count());
+                census -> learner.holdings().own().holes().minus(census.givenUp()).count());
         meters.counter("paxos.learner.healed.instances", instances::healedInstances);
         meters.inBytes().counter("paxos.learner.healing.fetched", instances::fetchedBytes);
         meters.inBytes().counter("paxos.learner.scrub.read", scrubber::readBytes);
@@ -41,6 +41,6 @@ record HistoryMetrics(LearnerPart learner) implements MeterBinder {
     }
 
     private void ofCensus(Meters meters, String name, ToDoubleFunction<Census> value) {
-        meters.gauge(name, () -> value.applyAsDouble(learner.repairs().holdings().census()));
+        meters.gauge(name, () -> value.applyAsDouble(learner.holdings().census()));
     }
 }

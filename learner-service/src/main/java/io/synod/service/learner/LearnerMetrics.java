@@ -53,12 +53,12 @@ record LearnerMetrics(ServerNode node, LearnerPart learner, Subscribers subscrib
         meters.counter("paxos.learner.keys.forgotten", count(LearnerStats::keysForgotten));
         meters.gauge("paxos.learner.retained.bytes", learner.log()::retainedBytes);
         learner.commitTimes().listen(meters.timer("paxos.learner.commit"));
-        if (learner.store().state().directory() != null) {
+        if (learner.hasDisk()) {
             long freeBytesMin = properties.get(PaxosProperties.LEARNER_FREE_BYTES_MIN);
             meters.inBytes().gauge("paxos.learner.disk.free", learner.store()::freeBytes);
             meters.inBytes().gauge("paxos.learner.disk.free.min", () -> freeBytesMin);
-            meters.inBytes().gauge("paxos.learner.log", learner.calls().retention()::keptBytes);
-            meters.inBytes().gauge("paxos.learner.retention", learner.calls().retention()::bytesMax);
+            meters.inBytes().gauge("paxos.learner.log", learner.retention()::keptBytes);
+            meters.inBytes().gauge("paxos.learner.retention", learner.retention()::bytesMax);
         }
         bindReads(meters);
         bindSubscribers(meters);

@@ -202,7 +202,7 @@ class BackupsTests {
         String path = checkedFile();
         String sound = FileSum.of(directory.resolve(path)).sha256();
         rot(path);
-        backups = new Backups(OWNER, copies, log, store, null, mock(StoreInspection.class), Scheduler.SYSTEM);
+        backups = new Backups(OWNER, copies, log, store, mock(), mock(StoreInspection.class), Scheduler.SYSTEM);
 
         assertThat(backups.take("mine", false).files()).extracting(BackupFile::sha256).contains(sound);
 

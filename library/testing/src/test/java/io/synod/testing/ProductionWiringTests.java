@@ -90,7 +90,7 @@ class ProductionWiringTests {
         try (Synod embedded = EmbeddedSynod.member(0, addresses).directory(directory).start();
                 TestCluster cluster = TestCluster.start(3)) {
             Map<String, String> production = Wiring.of(embedded);
-            assertThat(production).containsEntry("LearnerPart.fetcher", "MissingCheckpoints");
+            assertThat(production).containsEntry("LearnerOnDisk.fetcher", "MissingCheckpoints");
 
             for (Synod client : List.of(cluster.synod(), cluster.connectBeside(0))) {
                 Map<String, String> differences = differences(production, Wiring.of(client));

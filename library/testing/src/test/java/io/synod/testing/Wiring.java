@@ -37,7 +37,7 @@ final class Wiring {
 
     private Wiring() {}
 
-    /** Returns each fact by its name, such as {@code LearnerPart.fetcher} or {@code paxos.learner.can-trim}. */
+    /** Returns each fact by its name, such as {@code LearnerOnDisk.fetcher} or {@code paxos.learner.can-trim}. */
     static Map<String, String> of(Synod synod) {
         Wiring wiring = new Wiring();
         Attachment attachment = (Attachment) field(synod, "attachment");

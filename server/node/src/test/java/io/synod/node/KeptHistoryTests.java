@@ -179,7 +179,7 @@ class KeptHistoryTests {
         try (InProcessCluster cluster = cluster(3)) {
             leaveThirdBehind(cluster, VALUES_OF_A_SNAPSHOT);
             cluster.stop(SECOND);
-            cluster.node(FIRST).learner().calls().retention().set(RetentionLimits.parse("test", "instances=1000"),
+            cluster.node(FIRST).learner().retention().set(RetentionLimits.parse("test", "instances=1000"),
                     true);
             until(() -> first(cluster, FIRST) > 8_000);
 
@@ -194,7 +194,7 @@ class KeptHistoryTests {
         try (InProcessCluster cluster = cluster(2)) {
             cluster.submit(VALUES_OF_A_SNAPSHOT);
             trimAll(cluster, FIRST);
-            cluster.node(FIRST).learner().calls().retention().set(RetentionLimits.parse("test", "instances=1000"),
+            cluster.node(FIRST).learner().retention().set(RetentionLimits.parse("test", "instances=1000"),
                     true);
             until(() -> first(cluster, FIRST) > 8_000);
             cluster.stop(SECOND);

@@ -64,7 +64,7 @@ class KeptRetentionTests {
     }
 
     private static RetentionCalls calls(InProcessCluster cluster, String name) {
-        return cluster.node(name).learner().calls().retention();
+        return cluster.node(name).learner().retention();
     }
 
     private static void awaitLimits(InProcessCluster cluster, String name, String limits) {

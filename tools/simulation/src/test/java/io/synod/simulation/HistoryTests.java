@@ -43,7 +43,7 @@ class HistoryTests {
                 Arguments.of("never scrubs", "io.synod.node.learner.repair.Scrubber", "Scrub.isDue", "K(9|10): "),
                 Arguments.of("goes back without a remnant", "io.synod.node.learner.storage.LogLoading",
                         "Remnants.make", "K8: "),
-                Arguments.of("heals with erased values", "io.synod.node.learner.repair.ErasureWalk",
+                Arguments.of("heals with erased values", "io.synod.node.learner.repair.PartEraser",
                         "ErasurePass.visit", "E2: .* writes back"));
     }
 

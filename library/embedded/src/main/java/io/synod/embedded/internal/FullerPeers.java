@@ -60,7 +60,7 @@ final class FullerPeers {
 
     private <R> @Nullable R first(long firstMax, HedgedCalls.Call<LearnerCalls, R> call, Consumer<R> discard)
             throws LearnerException, InterruptedException {
-        List<PeerAddress> peers = own.repairs().holdings().answered().entrySet().stream()
+        List<PeerAddress> peers = own.holdings().answered().entrySet().stream()
                 .filter(peer -> peer.getValue().first() <= firstMax)
                 .map(peer -> PeerAddress.parse(URI.create(peer.getKey()).getAuthority())).toList();
         if (peers.isEmpty()) {

@@ -20,6 +20,7 @@ import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.StreamErasures;
 import io.synod.node.reading.StreamPages;
+import io.synod.node.reading.subscription.Subscription;
 import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -261,7 +262,7 @@ final class InProcessLearner implements LearnerCalls {
     @Override
     public Newest newestSnapshot(String object) throws IOException, InterruptedException {
         LearnerPart learner = learner();
-        if (learner.checkpoints() == null) {
+        if (!learner.hasDisk()) {
             return new Newest.KeepsNothing();
         }
         Checkpoint newest;

@@ -3,7 +3,7 @@ package io.synod.node.api;
 import io.synod.answer.ProblemType;
 import io.synod.node.http.Call;
 import io.synod.node.http.Request;
-import io.synod.node.learner.call.Backups;
+import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Answers {@link OperatorApi#BACKUP} and {@link OperatorApi#BACKUP_FILE}. Thread-safe. */
-record BackupHandlers(Backups backups) {
+record BackupHandlers(LearnerPart learner) {
 
     private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{0,18})-([0-9]{0,18})");
     private static final int RANGE_NOT_SATISFIABLE = 416;
@@ -29,18 +29,23 @@ record BackupHandlers(Backups backups) {
         String copy = request.text("copy");
         // An unset variable in a script leaves the value empty, and that must not drop a copy.
         if (!request.text("drop").isEmpty() && request.flag("drop")) {
-            backups.release(copy);
+            if (learner.hasDisk()) {
+                learner.backups().release(copy);
+            }
             request.empty(HttpURLConnection.HTTP_NO_CONTENT);
         } else if (request.flag("check")) {
-            backups.check();
+            // A recovery has every learner check its store, and a learner in memory has nothing that could fail.
+            if (learner.hasDisk()) {
+                learner.backups().check();
+            }
             request.empty(HttpURLConnection.HTTP_NO_CONTENT);
         } else {
-            request.json(backups.take(copy, request.flag("holes")));
+            request.json(learner.backups().take(copy, request.flag("holes")));
         }
     }
 
     void file(Request request) throws IOException, InterruptedException {
-        Path file = backups.file(request.text("copy"), request.text("path"));
+        Path file = learner.hasDisk() ? learner.backups().file(request.text("copy"), request.text("path")) : null;
         if (file == null) {
             throw ProblemException.notFound(ProblemType.NOT_FOUND,
                     "the copy has no such file, or there is no such copy");

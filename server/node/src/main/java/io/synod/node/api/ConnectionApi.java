@@ -65,7 +65,7 @@ public final class ConnectionApi {
      * learner may have the snapshot, a text says so: a new object needs none, and must begin while a learner is down.
      */
     private static byte[] newest(LearnerPart learner, String name) throws InterruptedException {
-        if (learner.checkpoints() == null) {
+        if (!learner.hasDisk()) {
             return longs(-1, 0);
         }
         try {

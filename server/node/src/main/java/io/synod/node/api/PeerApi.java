@@ -63,7 +63,7 @@ final class PeerApi {
                             request.exchange())),
             call("GET", "/peer/holding", "readHolding", "What this learner holds, and by which limits").sealed()
                     .handledBy(served -> request -> server(served)
-                            .holding(served.learner().repairs().holdings().answer(), request.exchange())),
+                            .holding(served.learner().holdings().answer(), request.exchange())),
             call("GET", "/peer/records", "transferRecords", "The end of a range, as it is stored").sealed()
                     .parameter(number(QUERY, "first", "The first instance of the range").required())
                     .parameter(number(QUERY, "last", "The last instance of the range").required())

@@ -61,7 +61,7 @@ public final class RetentionApi {
             .answer(200, "The retention", STATUS)
             .problem(400, "A limit is wrong", WRONG_LIMIT, BAD_REQUEST)
             .problem(409, "This learner has no disk; ask another", IN_MEMORY, NO_STORE)
-            .handledBy(served -> request -> request.json(served.learner().calls().retention().status(limits(request))));
+            .handledBy(served -> request -> request.json(served.learner().retention().status(limits(request))));
 
     public static final Call SET = new Call("POST", "/api/retention", "setRetentionPolicy",
             "Change how much of the log the cluster keeps")
@@ -106,7 +106,7 @@ public final class RetentionApi {
         boolean mayLower = request.flag("confirm");
         request.audit(limits + (mayLower ? " confirmed" : ""));
         new StreamChecks(learner).awaitPresent();
-        request.json(learner.calls().retention().set(limits, mayLower));
+        request.json(learner.retention().set(limits, mayLower));
     }
 
     private static RetentionLimits limits(Request request) throws IOException {

@@ -1,17 +1,18 @@
 package io.synod.node.learner;
 
+import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
-import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.index.StreamCopies;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.UnfinishedErasures;
 import io.synod.node.learner.repair.ErasureWalk;
 import io.synod.node.learner.repair.Maintenance;
 import io.synod.node.learner.repair.Maintenance.Job;
+import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.policy.erasure.ErasurePass;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an {@link ErasurePass} over a learner's memory and files while erasures are unfinished (rules E3 and E6).
@@ -45,10 +45,12 @@ final class Eraser implements AutoCloseable {
     /** The loop copies this many bytes into its window in about a millisecond. */
     private static final long GROUP_BYTES = 4 << 20;
 
+    private final Learner learner;
     private final DeliveredLog log;
+    private final KeptErasures record;
     private final UnfinishedErasures unfinished;
     private final LearnerStore store;
-    private final @Nullable CheckpointStore checkpoints;
+    private final Checkpoints checkpoints;
     private final StoreCopies copies;
     private final Scheduler scheduler;
     private final Maintenance maintenance;
@@ -67,17 +69,20 @@ final class Eraser implements AutoCloseable {
     private boolean isFailureTold;
 
     /** The loop must not run yet. */
-    Eraser(ErasureWalk walk, Maintenance maintenance, LearnerStore store, @Nullable CheckpointStore checkpoints,
-            StoreCopies copies) throws IOException {
+    Eraser(Learner learner, ErasureWalk walk, DeliveredLog log, KeptErasures record, LearnerStore store,
+            Checkpoints checkpoints, StoreCopies copies, Maintenance maintenance, Scheduler scheduler)
+            throws IOException {
+        this.learner = learner;
         this.maintenance = maintenance;
         this.walk = walk;
-        this.scheduler = walk.scheduler();
-        this.log = walk.log();
+        this.scheduler = scheduler;
+        this.log = log;
+        this.record = record;
         this.unfinished = log.erasures();
         this.store = store;
         this.checkpoints = checkpoints;
         this.copies = copies;
-        walk.learner().erased(Math.min(log.erasedThrough(), copies.erasedThrough(0, this::wake)));
+        learner.erased(Math.min(log.erasedThrough(), copies.erasedThrough(0, this::wake)));
     }
 
     /** Goes on with the erasures that an earlier process has left, and with all later ones. */
@@ -115,7 +120,7 @@ final class Eraser implements AutoCloseable {
                 lastErased = Math.max(lastErased, pass());
             }
             long through = Math.min(log.erasedThrough(), copies.erasedThrough(lastErased, this::wake));
-            walk.onLoop(() -> walk.learner().erased(through));
+            walk.onLoop(() -> learner.erased(through));
             isFailureTold = false;
             return true;
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
@@ -138,14 +143,12 @@ final class Eraser implements AutoCloseable {
         }
         Erasures erasures = unfinished.upTo(last);
         ErasurePass pass = new ErasurePass(erasures, last, horizon.buffered());
-        long rewritten = rewriteInstances(pass, erasures, walk.index().copiesOf(erasures.streams(), last));
+        long rewritten = rewriteInstances(pass, erasures, walk.copiesOf(erasures.streams(), last));
         rewriteSnapshots(pass, last);
-        if (checkpoints != null) {
-            checkpoints.eraseBuffered();
-        }
+        checkpoints.eraseBuffered();
         // The purge drops the notes by which a restart finds the unfinished erasures, so it comes last.
         store.purge(last);
-        walk.record().save();
+        record.save();
         long finished = unfinished.lastUpTo(last);
         walk.onLoop(() -> unfinished.finish(last));
         logger.info("The erasures up to instance {} are carried out here; {} instances were rewritten", finished,
@@ -173,12 +176,12 @@ final class Eraser implements AutoCloseable {
                 count++;
             }
             if (bytes >= GROUP_BYTES) {
-                walk.replace(List.copyOf(group), store);
+                walk.replace(List.copyOf(group));
                 group.clear();
                 bytes = 0;
             }
         }
-        walk.replace(group, store);
+        walk.replace(group);
         return count;
     }
 
@@ -212,7 +215,7 @@ final class Eraser implements AutoCloseable {
     public void close() {
         try {
             // A restore may replace the store next, and takes the unfinished erasures from the record.
-            walk.record().save();
+            record.save();
         } catch (IOException e) {
             logger.warn("The record of erasures is not stored: {}", e.toString());
         }

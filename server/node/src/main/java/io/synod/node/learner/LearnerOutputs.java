@@ -20,8 +20,6 @@ import io.synod.learner.relay.RelayOutput;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.logging.Logger;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.peer.CatchUpClient;
-import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.role.Output;
@@ -44,24 +42,22 @@ final class LearnerOutputs implements OutputSink {
     private final DeliveredLog delivered;
     private final LearnerStore store;
     private final ServedCalls calls;
+    private final LearnerMedium medium;
     private final KeptErasures record;
-    private final CatchUpClient catchUp;
-    private final @Nullable MissingCheckpoints fetcher;
 
     private long repairs;
     private long reproposedFirst;
     private long repairLineNanos = System.nanoTime() - REPAIR_LINE_NANOS;
 
     LearnerOutputs(Learner learner, DeliveredLog delivered, LearnerStore store, ServedCalls calls,
-            KeptErasures record, CatchUpClient catchUp, @Nullable MissingCheckpoints fetcher, Logger log) {
+            LearnerMedium medium, Logger log) {
         this.log = log;
         this.learner = learner;
         this.delivered = delivered;
         this.store = store;
         this.calls = calls;
-        this.record = record;
-        this.catchUp = catchUp;
-        this.fetcher = fetcher;
+        this.medium = medium;
+        this.record = medium.erasureRecord();
     }
 
     @Override
@@ -76,7 +72,7 @@ final class LearnerOutputs implements OutputSink {
     private void accept(LearnerOutput output) {
         switch (output) {
             case Delivered instance -> {
-                calls.retention().onDelivered();
+                medium.onDelivered();
                 delivered.nameLog(learner.logId());
                 record.delivered(learner.logId(), instance.instance(), instance.batch());
                 delivered.append(instance);
@@ -91,14 +87,12 @@ final class LearnerOutputs implements OutputSink {
                 Activities.record("snapshot", 0);
             }
             case LearnerRestored restored -> {
-                calls.retention().onDelivered();
+                medium.onDelivered();
                 delivered.nameLog(learner.logId());
                 delivered.restore(restored.snapshot(), learner.logState().lastErasure());
                 record.skipped(learner.logId(), restored.snapshot().instance(), learner.logState().lastErasure());
                 passMark(restored.snapshot().instance());
-                if (fetcher != null) {
-                    fetcher.skipped();
-                }
+                medium.onSkipped();
                 log.info(
                         "Continues after instance {} from the snapshot of a peer; "
                                 + "this learner takes earlier values later, as far as it is meant to keep them",
@@ -163,14 +157,14 @@ final class LearnerOutputs implements OutputSink {
                             changed.from(),
                             changed.reason(),
                             changed.to());
-            case LearnerNotice.CaughtUp caughtUp -> calls.retention().onCaughtUp(caughtUp.present());
+            case LearnerNotice.CaughtUp caughtUp -> medium.onCaughtUp(caughtUp.present());
             case LearnerNotice.GapRepaired gap -> repaired(gap);
             case LearnerNotice.MembershipChanged changed -> onMembership(changed.whyNoMember());
             case LearnerNotice.ContactChanged changed -> onContact(changed.whyCutOff());
             case LearnerNotice.PeerNeeded needed -> {
                 log.warn("Acceptors have trimmed instance {}, which is needed next: another learner must give it",
                         needed.next());
-                catchUp.need();
+                medium.catchUp().need();
             }
             case LearnerNotice.PeerNeededNoMore reached ->
                     log.info("This learner has caught up with the other learners, and "

@@ -18,17 +18,32 @@ import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/**
- * A learner's open store, before the learner exists.
- *
- * @param recovery what the learner starts with
- * @param retention null for a learner in memory
- */
-public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatform platform, LearnerStore store,
-        LearnerRecovery recovery, CommitTimes commitTimes, KeptRetention.@Nullable Storage retention,
-        StoreCopies copies) {
+/** A learner's open store, before the learner exists. */
+public sealed interface LearnerStorage {
+
+    /** The store of a learner in memory. */
+    record InMemory(LearnerServiceSettings configuration, LearnerPlatform platform, MemoryLearnerStore store,
+            LearnerRecovery recovery, CommitTimes commitTimes, StoreCopies copies) implements LearnerStorage {}
+
+    /** The store of a learner on disk, with the files of its retention. */
+    record OnDisk(LearnerServiceSettings configuration, LearnerPlatform platform, DurableLearnerStore store,
+            LearnerRecovery recovery, CommitTimes commitTimes, StoreCopies copies, KeptRetention.Storage retention)
+            implements LearnerStorage {}
+
+    LearnerServiceSettings configuration();
+
+    LearnerPlatform platform();
+
+    LearnerStore store();
+
+    /** Returns what the learner starts with. */
+    LearnerRecovery recovery();
+
+    CommitTimes commitTimes();
+
+    /** Returns the copies in the data directory, where a restore stages a backup even for a learner in memory. */
+    StoreCopies copies();
 
     /**
      * Opens the store.
@@ -37,15 +52,15 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
      * @param closeLater receives the action that closes the store, before anything can fail
      * @throws StoreUnusableException if the store is in use, damaged beyond repair, or another node's
      */
-    public static LearnerStorage open(LearnerServiceSettings configuration, LearnerPlatform platform, StorageId fresh,
+    static LearnerStorage open(LearnerServiceSettings configuration, LearnerPlatform platform, StorageId fresh,
             Consumer<Runnable> closeLater) {
         CommitTimes commitTimes = new CommitTimes();
         StoreCopies copies =
                 new StoreCopies(configuration.directory(), configuration.freeBytesMin(), platform.scheduler());
         if (!configuration.isDurable()) {
-            LearnerStore store = new MemoryLearnerStore(fresh, platform.scheduler());
+            MemoryLearnerStore store = new MemoryLearnerStore(fresh, platform.scheduler());
             closeLater.accept(store::close);
-            return new LearnerStorage(configuration, platform, store, store.recover(), commitTimes, null, copies);
+            return new InMemory(configuration, platform, store, store.recover(), commitTimes, copies);
         }
         AtomicReference<Retention> cutLimits = new AtomicReference<>(Retention.ALL);
         StoreIdentity identity = StoreIdentity.draw(configuration.cluster(), RoleType.LEARNER, configuration.id(),
@@ -65,7 +80,7 @@ public record LearnerStorage(LearnerServiceSettings configuration, LearnerPlatfo
         }
         RetentionFiles files = RetentionFiles.open(configuration.directory(),
                 RetentionLimits.of(configuration.retention().configured()), store.stored() == 0);
-        return new LearnerStorage(configuration, platform, store, recovery, commitTimes,
-                new KeptRetention.Storage(store, files, cutLimits::set), copies);
+        return new OnDisk(configuration, platform, store, recovery, commitTimes, copies,
+                new KeptRetention.Storage(store, files, cutLimits::set));
     }
 }

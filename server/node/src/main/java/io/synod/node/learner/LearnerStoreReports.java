@@ -4,12 +4,10 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.Learner;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.logging.Logger;
-import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.storage.StoreReports;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.runtime.loop.Loop;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
 import java.util.random.RandomGenerator;
@@ -22,7 +20,7 @@ final class LearnerStoreReports implements StoreReports {
 
     private final Learner learner;
     private final Loop loop;
-    private final @Nullable CheckpointStore checkpoints;
+    private final Checkpoints checkpoints;
     private final LongUnaryOperator allowCut;
     private final LearnerRepairs repairs;
     private final RandomGenerator random;
@@ -32,7 +30,7 @@ final class LearnerStoreReports implements StoreReports {
      * @param allowCut says up to which instance the log may be dropped, when retention would drop it up to another
      * @param random draws the new storage id under which a learner reports after damage; any thread may use it
      */
-    LearnerStoreReports(Learner learner, Loop loop, @Nullable CheckpointStore checkpoints, LongUnaryOperator allowCut,
+    LearnerStoreReports(Learner learner, Loop loop, Checkpoints checkpoints, LongUnaryOperator allowCut,
             LearnerRepairs repairs, RandomGenerator random) {
         this.repairs = repairs;
         this.allowCut = allowCut;
@@ -58,7 +56,7 @@ final class LearnerStoreReports implements StoreReports {
      */
     @Override
     public void cut(long first) {
-        for (Checkpoint newest : checkpoints == null ? List.<Checkpoint>of() : checkpoints.newestOfEach()) {
+        for (Checkpoint newest : checkpoints.newestOfEach()) {
             if (newest.instance() + 1 < first && !newest.name().startsWith(ObjectLayout.SKIPS)
                     && !newest.equals(passed.put(newest.name(), newest))) {
                 log.warn(

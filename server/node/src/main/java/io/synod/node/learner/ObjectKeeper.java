@@ -1,7 +1,6 @@
 package io.synod.node.learner;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.logging.Logger;
@@ -35,7 +34,7 @@ final class ObjectKeeper {
     private final ObjectKeeping keeping;
     private final DeliveredLog log;
     private final LearnerStore store;
-    private final @Nullable CheckpointStore checkpoints;
+    private final CheckpointStore checkpoints;
     private final @Nullable MissingCheckpoints fetcher;
     private final long bytesMax;
     private final Maintenance maintenance;
@@ -44,7 +43,7 @@ final class ObjectKeeper {
      * @param fetcher takes checkpoints from the other learners; null if this learner calls none
      * @param bytesMax how many bytes of values are gathered before they go to the checkpoints
      */
-    ObjectKeeper(ObjectKeeping keeping, DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints,
+    ObjectKeeper(ObjectKeeping keeping, DeliveredLog log, LearnerStore store, CheckpointStore checkpoints,
             @Nullable MissingCheckpoints fetcher, long bytesMax, Maintenance maintenance) {
         this.keeping = keeping;
         this.bytesMax = bytesMax;
@@ -67,10 +66,9 @@ final class ObjectKeeper {
 
     private ObjectKeeping.Holdings holdings() {
         List<Long> snapshots = store.snapshots();
-        List<Checkpoint> all = checkpoints == null ? List.of() : checkpoints.all();
         return new ObjectKeeping.Holdings(log.first(), store.stored(), log.last(),
                 snapshots.isEmpty() ? 0 : snapshots.getLast(),
-                all.stream().map(one -> new ObjectBase(one.name(), one.instance())).toList());
+                checkpoints.all().stream().map(one -> new ObjectBase(one.name(), one.instance())).toList());
     }
 
     private Duration run(KeepingEffect first) throws InterruptedException {
@@ -116,13 +114,12 @@ final class ObjectKeeper {
             Delivered delivered = Objects.requireNonNull(log.get(tails.last() + 1), "a stored instance is delivered");
             tails.add(delivered.batch(), delivered.runs());
         }
-        CheckpointStore kept = Objects.requireNonNull(checkpoints);
-        LearnerSnapshot state = kept.needsState(bases.getFirst().name())
-                ? new PositionStates(log, store, kept).at(tails.last())
+        LearnerSnapshot state = checkpoints.needsState(bases.getFirst().name())
+                ? new PositionStates(log, store, checkpoints).at(tails.last())
                 : LearnerSnapshot.bare(tails.last(), log.logId());
         for (ObjectTails.Tail tail : tails.tails()) {
             if (!maintenance.isClosed()) {
-                kept.append(tail, state);
+                checkpoints.append(tail, state);
             }
         }
     }

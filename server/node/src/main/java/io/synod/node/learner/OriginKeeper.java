@@ -14,7 +14,6 @@ import io.synod.protocol.membership.Continuation;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +33,7 @@ final class OriginKeeper {
 
     private final DeliveredLog log;
     private final StreamOrigins origins;
-    /** Is null for a learner in memory, whose origins note each instance at its delivery. */
-    private final @Nullable OriginsFile file;
+    private final OriginsFile file;
     private final Maintenance maintenance;
     private final Scheduler scheduler;
     private final Job job = new Job("paxos-origins", Lane.ORIGINS, this::run);
@@ -54,11 +52,9 @@ final class OriginKeeper {
         this.maintenance = maintenance;
         this.log = log;
         this.origins = log.origins();
-        this.file = configuration.isDurable() ? new OriginsFile(configuration.directory()) : null;
+        this.file = new OriginsFile(configuration.directory());
         this.scheduler = scheduler;
-        if (file != null) {
-            load(file, configuration.continuation());
-        }
+        load(configuration.continuation());
         saved = origins.through();
         origins.skip(log.first() - 1);
     }
@@ -68,9 +64,9 @@ final class OriginKeeper {
         origins.listen(onGap, this::extendTo);
     }
 
-    private void load(OriginsFile from, @Nullable Continuation former) {
+    private void load(@Nullable Continuation former) {
         try {
-            OriginsFile.Content stored = from.read();
+            OriginsFile.Content stored = file.read();
             if (stored != null) {
                 // A new log may have other values in the instances that it has not taken over.
                 long shared = former != null && former.ends(stored.log()) ? former.lastOf(stored.log())
@@ -79,13 +75,13 @@ final class OriginKeeper {
             }
         } catch (IOException | IllegalArgumentException e) {
             logger.warn("{} cannot be used, so this learner must find out again which streams have lost values: {}",
-                    from.path(), e.getMessage());
+                    file.path(), e.getMessage());
         }
     }
 
     /** Returns the instance up to which the log may be dropped now, if retention would drop it up to another. */
     long allowCut(long wanted) {
-        if (wanted > saved && file != null) {
+        if (wanted > saved) {
             due = wanted;
             try {
                 var unused = scheduler.awaitDone(maintenance.request(job), WAIT.toNanos());
@@ -106,13 +102,10 @@ final class OriginKeeper {
 
     /** Has the origins stored soon. */
     void save() {
-        if (file != null) {
-            var unused = maintenance.request(job);
-        }
+        var unused = maintenance.request(job);
     }
 
     private Duration run() {
-        OriginsFile target = Objects.requireNonNull(file);
         try {
             readOn();
         } catch (ProblemException e) {
@@ -121,14 +114,14 @@ final class OriginKeeper {
         long through = origins.through();
         try {
             if (!maintenance.isClosed()) {
-                target.write(log.logId(), origins.toBytes());
+                file.write(log.logId(), origins.toBytes());
                 failureTold = false;
                 saved = through;
             }
         } catch (IOException e) {
             if (!failureTold) {
                 logger.warn("{} cannot be written. After a restart, this learner may have to ask the others which"
-                        + " streams have lost values: {}", target.path(), e.toString());
+                        + " streams have lost values: {}", file.path(), e.toString());
             }
             failureTold = true;
             // The disk may be full, and only the cut makes room. The next cut tries again.

@@ -3,6 +3,7 @@ package io.synod.node.learner;
 import io.synod.answer.ProblemType;
 import io.synod.answer.RepairStep;
 import io.synod.backup.StoreListing;
+import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreCopy;
@@ -19,14 +20,16 @@ public final class RepairCalls {
 
     private static final Duration FILL_STEP = Duration.ofSeconds(10);
 
-    private final LearnerRepairs repairs;
+    private final MissingInstances instances;
+    private final DeliveredLog log;
     private final StoreCopies copies;
     // Only the thread that has acquired the offered copy uses the following fields.
     private String repair = "";
     private @Nullable Path inPlace;
 
-    RepairCalls(LearnerRepairs repairs, StoreCopies copies) {
-        this.repairs = repairs;
+    RepairCalls(MissingInstances instances, DeliveredLog log, StoreCopies copies) {
+        this.instances = instances;
+        this.log = log;
         this.copies = copies;
     }
 
@@ -42,7 +45,7 @@ public final class RepairCalls {
             throws IOException, InterruptedException {
         try (StoreCopy copy = offered()) {
             boolean needsFiles = !sees(path, fingerprint);
-            copy.begin(() -> needsFiles ? repairs.walk().log().erasedThrough() : Long.MAX_VALUE);
+            copy.begin(() -> needsFiles ? log.erasedThrough() : Long.MAX_VALUE);
             repair = name;
             inPlace = needsFiles ? null : Path.of(path);
             if (needsFiles) {
@@ -61,7 +64,6 @@ public final class RepairCalls {
     }
 
     private StoreCopy offered() throws InterruptedException {
-        var unused = LearnerRepairs.onDisk(repairs.instances());
         return copies.acquire(StoreCopy.Kind.OFFERED, "");
     }
 
@@ -88,9 +90,7 @@ public final class RepairCalls {
     /** Takes what the learner lacks from the offered copy, for some seconds. */
     public RepairStep fill(String name) throws InterruptedException {
         try (StoreCopy copy = copyOf(name)) {
-            MissingInstances.Filled filled =
-                    LearnerRepairs.onDisk(repairs.instances()).fillFrom(inPlace == null ? copy.path() : inPlace,
-                            FILL_STEP);
+            MissingInstances.Filled filled = instances.fillFrom(inPlace == null ? copy.path() : inPlace, FILL_STEP);
             return new RepairStep(false, filled.offered().toString(), filled.gained().toString(), filled.hasMore());
         } catch (IOException | StoreUnusableException e) {
             throw ProblemException.conflict(ProblemType.NO_STORE, String.valueOf(e.getMessage()));

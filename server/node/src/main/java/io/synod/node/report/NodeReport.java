@@ -86,7 +86,7 @@ public final class NodeReport {
                 peers.peers().stream().filter(peer -> !peer.node().equals(node.settings().nodeId())).map(this::peerInfo)
                         .toList(),
                 current == null ? null : TimeUnit.NANOSECONDS.toMillis(current.ageNanos()), roles,
-                recent == null ? null : recent.summary(), learner == null ? null : learner.repairs().status(),
+                recent == null ? null : recent.summary(), learner == null ? null : learner.history(),
                 server.sharing().describe());
     }
 

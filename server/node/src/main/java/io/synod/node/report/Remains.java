@@ -2,7 +2,6 @@ package io.synod.node.report;
 
 import io.synod.answer.ErasureRemains;
 import io.synod.node.ServerNode;
-import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.part.NodeDescription;
 import io.synod.protocol.RoleType;
 import java.io.IOException;
@@ -32,8 +31,7 @@ public final class Remains {
         }
         if (description.has(RoleType.LEARNER)) {
             folders.addAll(setAsideIn(description.learnerDirectory()));
-            CheckpointStore store = node.learner().checkpoints();
-            checkpoints = store == null ? List.of() : store.namesOfApplications();
+            checkpoints = node.learner().hasDisk() ? node.learner().checkpoints().namesOfApplications() : List.of();
         }
         return new ErasureRemains(List.copyOf(folders), checkpoints);
     }

@@ -112,8 +112,8 @@ class EraserTests {
         Maintenance maintenance = mock();
         when(maintenance.request(any()))
                 .then(call -> CompletableFuture.completedFuture(requested.add(call.getArgument(0))));
-        return new Eraser(new ErasureWalk(learner, loop, log, index, record, null, mock(), Scheduler.SYSTEM),
-                maintenance, store, checkpoints, copies);
+        ErasureWalk walk = new ErasureWalk(learner, loop, log, index, store, ErasureWalk.Holes.NONE, Scheduler.SYSTEM);
+        return new Eraser(learner, walk, log, record, store, checkpoints, copies, maintenance, Scheduler.SYSTEM);
     }
 
     private static Bytes value(long number, int repeats) {

@@ -84,7 +84,6 @@ class KeepersTests {
     void aCutWaitsForTheStoredOriginsWhichCountOnlyForTheirOwnLog(@TempDir Path data) throws Exception {
         Files.createDirectory(data.resolve("store"));
         LearnerServiceSettings settings = mock();
-        when(settings.isDurable()).thenReturn(true);
         when(settings.directory()).thenReturn(data);
         OriginKeeper keeper = restart(settings);
         assertThat(keeper.allowCut(3)).isZero();
@@ -99,13 +98,15 @@ class KeepersTests {
     }
 
     @Test
-    void droppedInstancesWithoutStoredOriginsAreAGap() {
+    void droppedInstancesWithoutStoredOriginsAreAGap(@TempDir Path data) {
         DeliveredLog restarted = mock();
         StreamOrigins origins = new StreamOrigins();
         when(restarted.origins()).thenReturn(origins);
         when(restarted.first()).thenReturn(3L);
 
-        var _ = new OriginKeeper(restarted, mock(), maintenance, Scheduler.SYSTEM);
+        LearnerServiceSettings settings = mock();
+        when(settings.directory()).thenReturn(data);
+        var _ = new OriginKeeper(restarted, settings, maintenance, Scheduler.SYSTEM);
 
         assertThat(origins.gap()).isEqualTo(new StreamOrigins.Gap(1, 2));
     }

@@ -18,12 +18,9 @@ import io.synod.learner.output.LearnerStopped;
 import io.synod.learner.output.ReadIndex;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.learner.state.LogState;
-import io.synod.logging.Logger;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Logs;
-import io.synod.node.learner.peer.CatchUpClient;
-import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.protocol.Bytes;
@@ -38,14 +35,13 @@ class LearnerOutputsTests {
     private static final LogId RESTORED = new LogId(9);
 
     private final ServedCalls calls = mock(ServedCalls.class, RETURNS_DEEP_STUBS);
+    private final LearnerMedium medium = mock(RETURNS_DEEP_STUBS);
 
     @Test
     void aReadIndexOfANewLogEndsThePositionsThatTheLogHasNotTakenOver() {
         DeliveredLog log = Logs.continuing(new Continuation(FORMER, 18));
         log.nameLog(FORMER);
-        LearnerOutputs outputs = new LearnerOutputs(mock(Learner.class), log, mock(LearnerStore.class),
-                calls, mock(KeptErasures.class),
-                mock(CatchUpClient.class), null, mock(Logger.class));
+        LearnerOutputs outputs = new LearnerOutputs(mock(), log, mock(), calls, medium, mock());
 
         outputs.accept(new ReadIndex(1, RESTORED, 18));
 
@@ -59,10 +55,9 @@ class LearnerOutputsTests {
         when(learner.logId()).thenReturn(FORMER);
         when(learner.logState()).thenReturn(LogState.empty());
         LearnerStore store = mock();
-        KeptErasures record = mock();
-        MissingCheckpoints fetcher = mock();
+        KeptErasures record = medium.erasureRecord();
         DeliveredLog log = Logs.onStore(8, 1_000, store);
-        LearnerOutputs outputs = new LearnerOutputs(learner, log, store, calls, record, mock(), fetcher, mock());
+        LearnerOutputs outputs = new LearnerOutputs(learner, log, store, calls, medium, mock());
         Delivered first = Deliveries.of(1, 1, "value");
         LearnerSnapshot snapshot = new LearnerSnapshot(5, RESTORED, Bytes.EMPTY);
 
@@ -75,8 +70,8 @@ class LearnerOutputsTests {
         assertThat(log.logId()).isEqualTo(RESTORED);
         verify(store).restore(snapshot);
         verify(record).skipped(RESTORED, 5, 0);
-        verify(fetcher).skipped();
-        verify(calls.retention(), times(2)).onDelivered();
+        verify(medium).onSkipped();
+        verify(medium, times(2)).onDelivered();
 
         outputs.accept(snapshot);
         verify(store).snapshot(snapshot);
@@ -92,14 +87,14 @@ class LearnerOutputsTests {
         DeliveredLog log = Logs.inMemory(2, 1);
         Learner learner = mock();
         when(learner.logId()).thenReturn(RESTORED);
-        LearnerOutputs outputs = new LearnerOutputs(learner, log, mock(), calls, mock(), mock(), null, mock());
+        LearnerOutputs outputs = new LearnerOutputs(learner, log, mock(), calls, medium, mock());
 
         outputs.accept(mock(LearnerNotice.Registered.class));
         outputs.accept(new LearnerNotice.CaughtUp(5));
         outputs.accept(new LearnerNotice.ContactChanged("cut off"));
         outputs.accept(new LearnerNotice.MembershipChanged("removed"));
         assertThat(log.logId()).isEqualTo(RESTORED);
-        verify(calls.retention()).onCaughtUp(5);
+        verify(medium).onCaughtUp(5);
         verify(calls.readIndexes()).refuse("removed");
         assertThat(log.availability().paused()).isEqualTo("cut off");
         assertThat(log.availability().stopped()).isEqualTo("removed");

@@ -31,7 +31,8 @@ class LearnerStoreReportsTests {
             }
             return hasRoom;
         });
-        LearnerStoreReports reports = new LearnerStoreReports(learner, loop, null, _ -> 2, repairs, () -> 77);
+        LearnerStoreReports reports =
+                new LearnerStoreReports(learner, loop, Checkpoints.NONE, _ -> 2, repairs, () -> 77);
         StoreDamage damage = new StoreDamage(3, 4, "a checksum is wrong");
 
         assertThat(List.of(reports.stored(5), reports.damaged(damage), reports.failed("full"))).containsOnly(hasRoom);

@@ -56,7 +56,7 @@ final class PeerAnswer implements PeerExchange {
                 case "/peer/tail" -> server.tail(query.getOrDefault("name", ""), number("after"), this);
                 case "/peer/stored" -> server.stored(learner.held().holding(), this);
                 case "/peer/records" -> server.records(number("first"), number("last"), number("bytes"), this);
-                case "/peer/holding" -> server.holding(learner.repairs().holdings().answer(), this);
+                case "/peer/holding" -> server.holding(learner.holdings().answer(), this);
                 case "/peer/erasures" ->
                         server.erasures(learner.erasureRecord(), number("after"), number("through"), this);
                 case ORIGINS_PATH -> server.origins(number("first"), number("last"), this);

@@ -92,7 +92,7 @@ public final class RetentionCheck implements ClusterListener {
         lowestOrdered = Math.min(lowestOrdered, instances);
         var _ = service.scheduler().start("operator", () -> {
             try {
-                var _ = service.part().calls().retention().set(new RetentionLimits(null, null, instances), true);
+                var _ = service.part().retention().set(new RetentionLimits(null, null, instances), true);
             } catch (ProblemException | InterruptedException _) {
                 // The log is below level 5, nothing is decided now, or the learner stops.
             }

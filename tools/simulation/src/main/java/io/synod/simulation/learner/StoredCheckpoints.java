@@ -6,8 +6,8 @@ import io.synod.checkpoint.CheckpointFiles;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.BufferedValues;
+import io.synod.node.learner.Checkpoints;
 import io.synod.node.learner.LearnerPart;
-import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /** Looks at the checkpoints that the product keeps for a learner, and has each change of them checked. */
 public final class StoredCheckpoints {
@@ -32,7 +31,7 @@ public final class StoredCheckpoints {
     private final Host host;
     private final LearnerDisk disk;
     private final LearnerPart part;
-    private final @Nullable CheckpointStore store;
+    private final Checkpoints store;
     /** The application's bytes of the checkpoints at the last look; empty for a damaged checkpoint. */
     private final Map<Checkpoint, Bytes> contents = new HashMap<>();
     private List<Checkpoint> seen = List.of();
@@ -43,12 +42,12 @@ public final class StoredCheckpoints {
         this.host = opened.life().host();
         this.disk = opened.disk();
         this.part = part;
-        this.store = part.checkpoints();
+        this.store = part.hasDisk() ? part.checkpoints() : Checkpoints.NONE;
     }
 
     /** The checkpoints that are valid in the learner's log, the oldest first. */
     List<Checkpoint> all() {
-        return store == null ? List.of() : store.all();
+        return store.all();
     }
 
     /**
@@ -87,7 +86,7 @@ public final class StoredCheckpoints {
     private Bytes read(Checkpoint checkpoint) {
         return disk.damagedCheckpoints().contains(checkpoint) ? Bytes.EMPTY : LearnerDisk.read(() -> {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
-            Objects.requireNonNull(store).writeTo(checkpoint, out);
+            store.writeTo(checkpoint, out);
             return Bytes.wrap(out.toByteArray());
         });
     }
@@ -111,7 +110,7 @@ public final class StoredCheckpoints {
         StoreDamage damage = part.store().damage();
         long earliest = Math.max(part.log().first() - 1, damage == null ? 0 : damage.last());
         Map<String, Long> usable = new TreeMap<>();
-        for (Checkpoint newest : store == null ? List.<Checkpoint>of() : store.newestOfEach()) {
+        for (Checkpoint newest : store.newestOfEach()) {
             if (newest.name().startsWith(ObjectLayout.SNAPSHOTS) && newest.instance() >= earliest) {
                 usable.put(newest.name(), newest.instance());
             }
@@ -121,7 +120,7 @@ public final class StoredCheckpoints {
 
     /** Whether the learner has a checkpoint of a name with the log after it, or had one that turned out damaged. */
     boolean hasFetched(String name) {
-        Checkpoint newest = store == null ? null : store.newest(name);
+        Checkpoint newest = store.newest(name);
         return newest != null && newest.instance() + 1 >= part.log().first()
                 || disk.damagedCheckpoints().stream().anyMatch(damaged -> damaged.name().equals(name));
     }

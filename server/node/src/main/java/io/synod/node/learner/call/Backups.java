@@ -13,7 +13,6 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.DurableLearnerStore;
-import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreCopy;
 import io.synod.node.problem.ProblemException;
@@ -28,7 +27,6 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -68,19 +66,18 @@ public final class Backups {
     public record Owner(String cluster, int learner) {}
 
     private final Owner owner;
-    private final @Nullable StoreInspection inspection;
+    private final StoreInspection inspection;
     private final StoreCopies copies;
     /** For each copy, the files whose checksums come from an earlier backup. */
     private final Map<Path, Map<Path, FileSum>> unread = new ConcurrentHashMap<>();
     private final CheckedFiles checked;
     private final DeliveredLog log;
-    private final LearnerStore store;
-    private final @Nullable CheckpointStore checkpoints;
+    private final DurableLearnerStore store;
+    private final CheckpointStore checkpoints;
     private final Scheduler scheduler;
 
-    /** @param inspection null for a learner in memory, which makes no copies */
-    public Backups(Owner owner, StoreCopies copies, DeliveredLog log, LearnerStore store,
-            @Nullable CheckpointStore checkpoints, @Nullable StoreInspection inspection, Scheduler scheduler) {
+    public Backups(Owner owner, StoreCopies copies, DeliveredLog log, DurableLearnerStore store,
+            CheckpointStore checkpoints, StoreInspection inspection, Scheduler scheduler) {
         this.scheduler = scheduler;
         this.owner = owner;
         this.inspection = inspection;
@@ -123,10 +120,8 @@ public final class Backups {
      */
     public void check() throws InterruptedException {
         try {
-            if (inspection != null) {
-                inspection.checkAll();
-                inspection.awaitHealing();
-            }
+            inspection.checkAll();
+            inspection.awaitHealing();
         } catch (IOException e) {
             throw ProblemException.unavailable("the check failed: " + e.getMessage());
         }
@@ -140,19 +135,15 @@ public final class Backups {
     }
 
     private BackupManifest offer(StoreCopy copy, boolean named, boolean withHoles) throws InterruptedException {
-        if (!(store instanceof DurableLearnerStore durable)) {
-            throw ProblemException.conflict(ProblemType.NO_STORE,
-                    "this learner keeps its log in memory (paxos.learner.storage)");
-        }
         if (!log.availability().isMember()) {
             throw ProblemException.conflict(ProblemType.STOPPED,
                     log.availability().stopped() + ": take the copy of a learner that is a member");
         }
-        if (!durable.flush(FLUSH_MAX)) {
+        if (!store.flush(FLUSH_MAX)) {
             // When a disk is failing, a copy that ends early is worth more than no copy.
             logger.warn(
                     "A backup may lack the instances after {}, since the store has failed or is slow to commit them",
-                    durable.stored());
+                    store.stored());
         }
         if (store.stored() < 1) {
             throw ProblemException.conflict(ProblemType.NOT_DELIVERED, "nothing is stored here yet");
@@ -163,7 +154,7 @@ public final class Backups {
         }
         BackupManifest manifest;
         try {
-            manifest = copyOrHeal(copy, named, durable);
+            manifest = copyOrHeal(copy, named);
         } catch (IOException e) {
             drop(copy);
             throw e instanceof UnsoundException ? damaged(String.valueOf(e.getMessage()))
@@ -178,29 +169,27 @@ public final class Backups {
     }
 
     /** The copy shares its files with the store, so the store has the damage that the copy shows. */
-    private BackupManifest copyOrHeal(StoreCopy copy, boolean named, DurableLearnerStore durable)
-            throws IOException, InterruptedException {
+    private BackupManifest copyOrHeal(StoreCopy copy, boolean named) throws IOException, InterruptedException {
         try {
-            return copy(copy, named, durable);
+            return copy(copy, named);
         } catch (ResourceExhaustedException e) {
             throw e;
         } catch (IOException e) {
             logger.warn("The store is checked, since the copy for a backup has failed: {}", e.getMessage());
             drop(copy);
-            Objects.requireNonNull(inspection).checkAll();
-            return copy(copy, named, durable);
+            inspection.checkAll();
+            return copy(copy, named);
         }
     }
 
-    private BackupManifest copy(StoreCopy copy, boolean named, DurableLearnerStore durable)
-            throws IOException, InterruptedException {
+    private BackupManifest copy(StoreCopy copy, boolean named) throws IOException, InterruptedException {
         try {
-            Objects.requireNonNull(inspection).awaitHealing();
+            inspection.awaitHealing();
         } catch (IOException e) {
             throw new UnsoundException(e);
         }
         awaitErasures();
-        return describe(named, link(copy, durable));
+        return describe(named, link(copy));
     }
 
     /** A backup that begins after an erasure must not have the erased values (rule E3). */
@@ -212,18 +201,16 @@ public final class Backups {
         }
     }
 
-    private synchronized Taken link(StoreCopy copy, DurableLearnerStore durable) throws IOException {
+    private synchronized Taken link(StoreCopy copy) throws IOException {
         copy.begin(log::erasedThrough);
         unread.keySet().removeIf(Files::notExists);
         Path directory = StoreFiles.createUnsyncedDirectories(copy.path());
         FileTime begun = Files.getLastModifiedTime(directory);
         // The checkpoints come first, since one that is stored after the log was copied may lie beyond its end.
         Path linked = StoreFiles.createUnsyncedDirectory(directory.resolve(BackupLayout.CHECKPOINTS));
-        if (checkpoints != null) {
-            checkpoints.linkForBackup(linked, log.first());
-        }
-        long stored = durable.stored();
-        durable.copyTo(directory.resolve(BackupLayout.STORE));
+        checkpoints.linkForBackup(linked, log.first());
+        long stored = store.stored();
+        store.copyTo(directory.resolve(BackupLayout.STORE));
         return new Taken(directory, stored, begun);
     }
 
@@ -288,7 +275,7 @@ public final class Backups {
             if (!difference.isEmpty()) {
                 String damaged = CopyListing.nameOf(directory, file);
                 checked.forget(damaged);
-                Objects.requireNonNull(inspection).checkSoon();
+                inspection.checkSoon();
                 throw damaged(damaged + " " + difference);
             }
             return file;

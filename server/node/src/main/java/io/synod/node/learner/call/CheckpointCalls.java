@@ -5,6 +5,7 @@ import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.logging.Logger;
+import io.synod.node.learner.Checkpoints;
 import io.synod.node.learner.checkpoint.CheckpointRefusedException;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
@@ -53,7 +54,7 @@ public final class CheckpointCalls {
     }
 
     private final DeliveredLog log;
-    private final @Nullable CheckpointStore checkpoints;
+    private final Checkpoints checkpoints;
     private final LearnerStore store;
     private final Semaphore writing = new Semaphore(WRITERS_MAX);
 
@@ -62,7 +63,7 @@ public final class CheckpointCalls {
 
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    public CheckpointCalls(DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints) {
+    public CheckpointCalls(DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
         this.log = log;
         this.checkpoints = checkpoints;
         this.store = store;
@@ -203,9 +204,6 @@ public final class CheckpointCalls {
      */
     public List<CheckpointInfo> list(String name, boolean all) {
         requireName(name);
-        if (checkpoints == null) {
-            return List.of();
-        }
         return (all ? checkpoints.all() : checkpoints.all(name)).stream().map(CheckpointInfo::of).toList();
     }
 
@@ -239,11 +237,7 @@ public final class CheckpointCalls {
 
     private CheckpointStore store(String name) {
         requireName(name);
-        if (checkpoints == null) {
-            throw ProblemException.conflict(ProblemType.NO_STORE,
-                    "this learner keeps nothing on disk (paxos.learner.storage=memory)");
-        }
-        return checkpoints;
+        return checkpoints.requireStore();
     }
 
     private static void requireName(String name) {

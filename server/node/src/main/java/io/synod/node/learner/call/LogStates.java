@@ -3,7 +3,7 @@ package io.synod.node.learner.call;
 import io.synod.learner.Learner;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.ObjectHistory;
-import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.storage.LearnerStore;
@@ -30,8 +30,7 @@ public final class LogStates {
     private final PositionStates states;
     private final Semaphore building = new Semaphore(1);
 
-    public LogStates(Learner role, Loop loop, DeliveredLog log, LearnerStore store,
-            @Nullable CheckpointStore checkpoints) {
+    public LogStates(Learner role, Loop loop, DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
         this.role = role;
         this.loop = loop;
         this.log = log;

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,20 +41,51 @@ public final class LogSummaries {
     /** A summary, and all the consumers that it was made of. */
     public record Recent(LogSummary summary, List<ConsumerStatus> consumers, int objectCount) {}
 
+    /** The components of a {@link LogSummary} that describe retention. */
+    public record Limits(@Nullable Long bytesMax, @Nullable Long instancesMax, @Nullable Long ageMillisMax,
+            @Nullable Long keptBytes, @Nullable String policy, @Nullable String overruled) {
+
+        public static Limits inMemory(Retention memory) {
+            return new Limits(limit(memory.bytesMax()), limit(memory.instancesMax()), limit(memory.ageMillisMax()),
+                    null, null, null);
+        }
+
+        public static Limits onDisk(KeptRetention retention) {
+            KeptRetention.View view = retention.view();
+            Retention limits = view.limits();
+            ChosenLimits chosen = view.log().policy().limits();
+            return new Limits(limit(limits.bytesMax(), chosen, Kind.BYTES),
+                    limit(limits.instancesMax(), chosen, Kind.INSTANCES),
+                    limit(limits.ageMillisMax(), chosen, Kind.AGE), retention.extent().keptBytes(),
+                    view.log().isInLog() ? text(view.cluster().toLimits()) : null, text(view.overruled()));
+        }
+
+        /** A limit that nobody has chosen is the largest number, because programs expect a number there. */
+        private static @Nullable Long limit(long value, ChosenLimits chosen, Kind kind) {
+            return chosen.has(kind) ? limit(value) : Long.valueOf(value);
+        }
+
+        private static @Nullable Long limit(long value) {
+            return value == Long.MAX_VALUE ? null : value;
+        }
+
+        private static @Nullable String text(ChosenLimits limits) {
+            return limits.equals(ChosenLimits.NONE) ? null : RetentionLimits.of(limits).toString();
+        }
+    }
+
     private final Consumers consumers;
     private final FailureMessages messages;
     private final LearnerStore store;
-    private final @Nullable KeptRetention onDisk;
+    private final Supplier<Limits> limits;
     private volatile @Nullable Recent recent;
     private volatile long dueNanos = System.nanoTime();
     @GuardedBy("this")
     private @Nullable ScheduledThread counting;
 
-    /** @param onDisk null for a learner in memory */
-    public LogSummaries(Consumers consumers, FailureMessages messages, LearnerStore store,
-            @Nullable KeptRetention onDisk) {
+    public LogSummaries(Consumers consumers, FailureMessages messages, LearnerStore store, Supplier<Limits> limits) {
         this.messages = messages;
-        this.onDisk = onDisk;
+        this.limits = limits;
         this.consumers = consumers;
         this.store = store;
     }
@@ -89,16 +121,12 @@ public final class LogSummaries {
                     .thenComparingDouble(ConsumerStatus::retentionUsed)
                     .thenComparingLong(ConsumerStatus::instancesBehind);
             StorageState disk = store.state();
-            Retention limits = consumers.retention().get();
-            KeptRetention.View view = onDisk == null ? null : onDisk.view();
+            Limits kept = limits.get();
             recent = new Recent(new LogSummary(log.first(),
                     millis == 0 || millis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(millis).toString(),
                     disk.directory() == null ? null : disk.usedBytes(),
-                    disk.directory() == null ? null : disk.freeBytes(), limit(limits.bytesMax(), view, Kind.BYTES),
-                    limit(limits.instancesMax(), view, Kind.INSTANCES), limit(limits.ageMillisMax(), view, Kind.AGE),
-                    onDisk == null ? null : onDisk.extent().keptBytes(),
-                    view == null || !view.log().isInLog() ? null : text(view.cluster().toLimits()),
-                    view == null ? null : text(view.overruled()),
+                    disk.directory() == null ? null : disk.freeBytes(), kept.bytesMax, kept.instancesMax,
+                    kept.ageMillisMax, kept.keptBytes, kept.policy, kept.overruled,
                     all.size(), all.stream().sorted(urgency.reversed()).limit(CONSUMERS_SHOWN).toList()), all,
                     consumers.ask(LogState::objectCount));
         } catch (InterruptedException | RuntimeException e) {
@@ -107,15 +135,5 @@ public final class LogSummaries {
         }
         long now = System.nanoTime();
         dueNanos = now + Math.max(REST_NANOS_MIN, REST_FACTOR * (now - startNanos));
-    }
-
-    private static @Nullable String text(ChosenLimits limits) {
-        return limits.equals(ChosenLimits.NONE) ? null : RetentionLimits.of(limits).toString();
-    }
-
-    /** A limit that nobody has chosen is the largest number, because programs expect a number there. */
-    private static @Nullable Long limit(long value, KeptRetention.@Nullable View view, Kind kind) {
-        boolean isOpen = view != null && !view.log().policy().limits().has(kind);
-        return value == Long.MAX_VALUE && !isOpen ? null : value;
     }
 }

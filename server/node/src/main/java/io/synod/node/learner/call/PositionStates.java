@@ -4,15 +4,14 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.LogState;
-import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.storage.LearnerStore;
 import java.io.IOException;
-import org.jspecify.annotations.Nullable;
 
 /** Builds the log's state at a position from the nearest earlier snapshot or checkpoint and the log after it. */
-public record PositionStates(DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints) {
+public record PositionStates(DeliveredLog log, LearnerStore store, Checkpoints checkpoints) {
 
     /**
      * Returns the state after an instance that was delivered.
@@ -32,9 +31,8 @@ public record PositionStates(DeliveredLog log, LearnerStore store, @Nullable Che
 
     private LogState build(long instance) throws IOException {
         LearnerSnapshot snapshot = store.snapshotAtOrBelow(instance);
-        Checkpoint checkpoint = checkpoints == null ? null : checkpoints.atOrBelow(instance);
-        if (checkpoints != null && checkpoint != null
-                && (snapshot == null || snapshot.instance() < checkpoint.instance())) {
+        Checkpoint checkpoint = checkpoints.atOrBelow(instance);
+        if (checkpoint != null && (snapshot == null || snapshot.instance() < checkpoint.instance())) {
             // The checkpoint may have been replaced just now.
             LearnerSnapshot nearer = checkpoints.state(checkpoint);
             snapshot = nearer.isBare() ? snapshot : nearer;

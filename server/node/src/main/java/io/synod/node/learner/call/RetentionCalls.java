@@ -17,69 +17,42 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** Shows and changes the retention of the cluster at one learner (rule K1). Thread-safe. */
 public final class RetentionCalls {
 
     private static final Duration DECISION_WAIT = Duration.ofSeconds(10);
 
-    private final @Nullable KeptRetention retention;
+    private final KeptRetention retention;
     private final Loop loop;
     private final DeliveredLog log;
     private final Scheduler scheduler;
     private final BooleanSupplier isUpgraded;
-    private final BooleanSupplier isAdded;
-    private final BooleanSupplier hasPeers;
     private final Semaphore changing = new Semaphore(1);
 
-    /**
-     * @param retention null for a learner in memory
-     * @param isUpgraded says whether the newest membership has protocol level 5
-     * @param isAdded see {@link io.synod.node.policy.retention.LearnerRetention#onCaughtUp}
-     */
-    public RetentionCalls(@Nullable KeptRetention retention, Loop loop, DeliveredLog log, Scheduler scheduler,
-            BooleanSupplier isUpgraded, BooleanSupplier isAdded, BooleanSupplier hasPeers) {
+    /** @param isUpgraded says whether the newest membership has protocol level 5 */
+    public RetentionCalls(KeptRetention retention, Loop loop, DeliveredLog log, Scheduler scheduler,
+            BooleanSupplier isUpgraded) {
         this.retention = retention;
         this.loop = loop;
         this.log = log;
         this.scheduler = scheduler;
         this.isUpgraded = isUpgraded;
-        this.isAdded = isAdded;
-        this.hasPeers = hasPeers;
     }
 
-    /** The loop's thread calls it for each instance and each snapshot that the learner takes. */
-    public void onDelivered() {
-        if (retention != null) {
-            retention.onDelivered();
-        }
-    }
-
-    /** The loop's thread calls it when the learner has delivered all that was decided at its start. */
-    public void onCaughtUp(long present) {
-        if (retention != null) {
-            retention.onCaughtUp(present, isAdded.getAsBoolean(), hasPeers.getAsBoolean());
-        }
-    }
-
-    /** Returns how many bytes count toward the limit of bytes; 0 for a learner in memory. */
+    /** Returns how many bytes count toward the limit of bytes. */
     public long keptBytes() {
-        return retention == null ? 0 : retention.extent().keptBytes();
+        return retention.extent().keptBytes();
     }
 
-    /** Returns this learner's limit of bytes; {@link Long#MAX_VALUE} if it has none, or no disk. */
+    /** Returns this learner's limit of bytes; {@link Long#MAX_VALUE} if it has none. */
     public long bytesMax() {
-        return retention == null ? Long.MAX_VALUE : retention.view().limits().bytesMax();
+        return retention.view().limits().bytesMax();
     }
 
-    /**
-     * Returns the retention, and what other limits would drop at this learner.
-     *
-     * @throws ProblemException if this learner has no disk
-     */
+    /** Returns the retention, and what other limits would drop at this learner. */
     public RetentionStatus status(RetentionLimits proposed) {
-        return status(durable().view(), proposed);
+        return status(retention.view(), proposed);
     }
 
     private RetentionStatus status(KeptRetention.View view, RetentionLimits proposed) {
@@ -97,7 +70,7 @@ public final class RetentionCalls {
     }
 
     private RetentionStatus.Lowering lowering(RetentionLimits from, RetentionLimits next) {
-        LogExtent.Part part = durable().beyond(next.toRetention());
+        LogExtent.Part part = retention.beyond(next.toRetention());
         long millis = part.instances() == 0 ? 0 : LogSearch.millisFrom(log, part.through() + 1);
         return new RetentionStatus.Lowering(from.toString(), part.instances(), part.bytes(),
                 millis == 0 || millis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(millis).toString());
@@ -111,7 +84,6 @@ public final class RetentionCalls {
      * @throws ProblemException if the change is refused, or its outcome is unknown
      */
     public RetentionStatus set(RetentionLimits limits, boolean mayLower) throws InterruptedException {
-        KeptRetention kept = durable();
         if (!changing.tryAcquire()) {
             throw ProblemException.unavailable("another change of retention waits at this learner; try again later");
         }
@@ -119,7 +91,7 @@ public final class RetentionCalls {
             long deadlineNanos = scheduler.nanoTime() + DECISION_WAIT.toNanos();
             KeptRetention.View view;
             do {
-                view = kept.view();
+                view = retention.view();
                 requireAllowed(view, limits, mayLower);
             } while (!isDecided(limits, view.log().revision(), deadlineNanos));
             return status(RetentionLimits.NONE);
@@ -141,9 +113,8 @@ public final class RetentionCalls {
 
     /** Returns false if another change has come first. */
     private boolean isDecided(RetentionLimits limits, long revision, long deadlineNanos) throws InterruptedException {
-        KeptRetention kept = durable();
         CompletableFuture<Boolean> isDecided = new CompletableFuture<>();
-        if (!loop.execute((now, effects) -> kept.order(limits.toChosen(), revision, isDecided))) {
+        if (!loop.execute((now, effects) -> retention.order(limits.toChosen(), revision, isDecided))) {
             throw ProblemException
                     .unavailable("the learner cannot take the change: its queue is full, or its loop has ended");
         }
@@ -155,16 +126,8 @@ public final class RetentionCalls {
                             + " s. It may be decided, or may yet be; repeating the call is harmless.");
         } finally {
             if (!isDecided.isDone()) {
-                var unused = loop.execute((now, effects) -> kept.withdraw());
+                var unused = loop.execute((now, effects) -> retention.withdraw());
             }
         }
-    }
-
-    private KeptRetention durable() {
-        if (retention == null) {
-            throw ProblemException.conflict(ProblemType.NO_STORE,
-                    "retention limits the log on disk, and this learner has paxos.learner.storage=memory");
-        }
-        return retention;
     }
 }

@@ -21,7 +21,6 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /** Runs a learner's {@link CatchUp} as a task of the scheduler, and makes the calls to the other learners. */
 public final class CatchUpClient {
@@ -49,11 +48,20 @@ public final class CatchUpClient {
     /** Is true once it is known which peers answer, until the learner has caught up. */
     private boolean hasProbed;
 
-    /** @param guard null for a learner in memory */
-    public CatchUpClient(Learner learner, Loop loop, PeerCalls calls, @Nullable SkipGuard guard) {
+    /** Makes the client of a learner in memory, which skips whatever no peer gives. */
+    public CatchUpClient(Learner learner, Loop loop, PeerCalls calls) {
+        this(learner, loop, calls, new CatchUp(null), false);
+    }
+
+    /** Makes the client of a learner on disk, which skips only where the guard allows it (rule K6). */
+    public CatchUpClient(Learner learner, Loop loop, PeerCalls calls, SkipGuard guard) {
+        this(learner, loop, calls, new CatchUp(guard), true);
+    }
+
+    private CatchUpClient(Learner learner, Loop loop, PeerCalls calls, CatchUp catchUp, boolean isDurable) {
         this.learner = learner;
-        this.catchUp = new CatchUp(guard);
-        this.isDurable = guard != null;
+        this.catchUp = catchUp;
+        this.isDurable = isDurable;
         this.loop = loop;
         this.calls = calls;
         this.scheduler = calls.scheduler();
@@ -76,6 +84,11 @@ public final class CatchUpClient {
     /** Returns the instance up to which the learner must catch up from peers; 0 while acceptors supply it. */
     public long behindThrough() {
         return behindThrough;
+    }
+
+    /** Asks the learner what it needs next. Any thread but the loop's may call it. */
+    public CatchUpProgress progress() {
+        return loop.call((now, effects) -> learner.progress(), LOOP_NANOS_MAX);
     }
 
     /** Starts the task. */
@@ -116,7 +129,7 @@ public final class CatchUpClient {
 
     private void step() throws InterruptedException {
         try {
-            CatchUpProgress progress = loop.call((now, effects) -> learner.progress(), LOOP_NANOS_MAX);
+            CatchUpProgress progress = progress();
             behindThrough = progress.needsPeer() ? progress.known() : 0;
             PeerAddresses addresses = calls.addresses().get();
             List<String> peers = addresses.all().stream().map(URI::toString).toList();

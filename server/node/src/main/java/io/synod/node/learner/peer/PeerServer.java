@@ -5,8 +5,8 @@ import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
+import io.synod.node.learner.Checkpoints;
 import io.synod.node.learner.checkpoint.CheckpointDeletion;
-import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.log.StreamOrigins;
@@ -67,14 +67,14 @@ public final class PeerServer {
 
     private final DeliveredLog log;
     private final LearnerStore store;
-    private final @Nullable CheckpointStore checkpoints;
+    private final Checkpoints checkpoints;
     private final PeerSeals seals;
     private final PeerMembership membership;
     private final long givenUpThrough;
     private final Semaphore transfers = new Semaphore(TRANSFERS_MAX);
 
     /** @param givenUpThrough the instance up to which an operator has given this learner's holes up */
-    public PeerServer(DeliveredLog log, LearnerStore store, @Nullable CheckpointStore checkpoints, PeerSeals seals,
+    public PeerServer(DeliveredLog log, LearnerStore store, Checkpoints checkpoints, PeerSeals seals,
             PeerMembership membership, long givenUpThrough) {
         this.givenUpThrough = givenUpThrough;
         this.seals = seals;
@@ -171,7 +171,7 @@ public final class PeerServer {
 
     /** Lists the {@linkplain PeerOffers#checkpoints checkpoints} that another learner may take, and the deletions. */
     public void checkpoints(PeerExchange exchange) throws IOException {
-        List<CheckpointDeletion> deletions = checkpoints != null ? checkpoints.deletions() : List.of();
+        List<CheckpointDeletion> deletions = checkpoints.deletions();
         list(Stream.concat(
                 offers(any -> true).checkpoints(givenUpThrough).stream()
                         .map(one -> line(one.instance(), one.name()) + " " + one.timeMillis()),
@@ -261,11 +261,11 @@ public final class PeerServer {
 
     /** A learner may begin after a bare checkpoint, since it then fetches the object's values in between. */
     private PeerOffers beginnings() {
-        return offers(one -> checkpoints != null && checkpoints.hasState(one));
+        return offers(checkpoints::hasState);
     }
 
     private PeerOffers offers(Predicate<Checkpoint> counts) {
-        List<Checkpoint> newest = checkpoints == null ? List.of() : checkpoints.newestOfEach();
+        List<Checkpoint> newest = checkpoints.newestOfEach();
         return new PeerOffers(log.first(), store.damage(),
                 newest.stream().filter(counts).map(one -> new Offer(one.instance(), one.name(),
                         ObjectLayout.isCheckpointOfObject(one.name()) ? 0 : one.timeMillis())).toList());
@@ -274,8 +274,8 @@ public final class PeerServer {
     /** Writes the application's bytes of a checkpoint. */
     public void checkpoint(long instance, String name, PeerExchange exchange) throws IOException {
         transfer(() -> {
-            Checkpoint checkpoint = checkpoints == null ? null : checkpoints.at(name, instance);
-            if (checkpoints == null || checkpoint == null) {
+            Checkpoint checkpoint = checkpoints.at(name, instance);
+            if (checkpoint == null) {
                 throw ProblemException.notFound(ProblemType.NO_CHECKPOINT,
                         "there is no checkpoint at instance " + instance + " here");
             }
@@ -285,12 +285,11 @@ public final class PeerServer {
     }
 
     private @Nullable LearnerSnapshot find(long instance) throws IOException {
-        Checkpoint checkpoint = checkpoints == null ? null : checkpoints.atOrBelow(instance);
-        if (checkpoints != null && checkpoint != null && checkpoint.instance() == instance
-                && !store.snapshots().contains(instance)) {
+        Checkpoint checkpoint = checkpoints.atOrBelow(instance);
+        if (checkpoint != null && checkpoint.instance() == instance && !store.snapshots().contains(instance)) {
             return checkpoints.state(checkpoint);
         }
-        if (checkpoints != null && !store.snapshots().contains(instance)
+        if (!store.snapshots().contains(instance)
                 && checkpoints.all().stream().anyMatch(one -> one.instance() == instance && checkpoints.isBare(one))) {
             // After a recovery, a cluster may have bare checkpoints at a level at which learners ask for their states.
             return LearnerSnapshot.bare(instance, log.logId());

@@ -3,6 +3,7 @@ package io.synod.node.learner.repair;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.view.CatchUpProgress;
+import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.storage.CopyReader;
@@ -11,6 +12,7 @@ import io.synod.node.policy.repair.HealingStep;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Holding;
+import io.synod.runtime.loop.Loop;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,15 +35,18 @@ final class CopySource {
 
     private final CopyReader copy;
     private final Healer healer;
-    private final ErasureWalk learner;
+    private final DeliveredLog log;
+    private final Loop loop;
     private final CatchUpClient catchUp;
     private final LaterErasures later;
     private boolean hasHidden;
 
-    CopySource(CopyReader copy, Healer healer, ErasureWalk learner, CatchUpClient catchUp, LaterErasures later) {
+    CopySource(CopyReader copy, Healer healer, DeliveredLog log, Loop loop, CatchUpClient catchUp,
+            LaterErasures later) {
         this.copy = copy;
         this.healer = healer;
-        this.learner = learner;
+        this.log = log;
+        this.loop = loop;
         this.catchUp = catchUp;
         this.later = later;
     }
@@ -62,7 +67,7 @@ final class CopySource {
     }
 
     private boolean continueLog() throws IOException, InterruptedException {
-        CatchUpProgress progress = learner.loop().call((now, effects) -> learner.learner().progress(), LOOP_NANOS_MAX);
+        CatchUpProgress progress = catchUp.progress();
         List<Bytes> batches = new ArrayList<>();
         long bytes = 0;
         while (progress.accepted() && bytes < LogPart.BYTES_MAX && batches.size() < PART_INSTANCES) {
@@ -75,7 +80,7 @@ final class CopySource {
         }
         if (!batches.isEmpty()) {
             hideLaterErasures();
-            catchUp.learn(learner.log().logId(), progress.next(), batches);
+            catchUp.learn(log.logId(), progress.next(), batches);
         }
         return !batches.isEmpty();
     }
@@ -85,22 +90,21 @@ final class CopySource {
      * deletes no instance (rule K6). Returns whether the learner has done so.
      */
     private boolean beginAtSnapshot() throws IOException {
-        LearnerSnapshot snapshot =
-                learner.log().last() == 0 && copy.holding().first() > 1 ? copy.snapshotToBeginAt() : null;
+        LearnerSnapshot snapshot = log.last() == 0 && copy.holding().first() > 1 ? copy.snapshotToBeginAt() : null;
         if (snapshot == null) {
             return false;
         }
         // The snapshot may name a former log, which this log has taken over.
-        return catchUp.restore(new LearnerSnapshot(snapshot.instance(), learner.log().logId(), snapshot.state()), 1);
+        return catchUp.restore(new LearnerSnapshot(snapshot.instance(), log.logId(), snapshot.state()), 1);
     }
 
     /** The learner carries these erasures out when it reaches them, and no reader may get their values until then. */
     private void hideLaterErasures() throws IOException {
         if (!hasHidden) {
             List<LogEntry.Erasure> erasures = later.after(copy.erasedThrough());
-            hasHidden = learner.loop().call((now, effects) -> {
-                learner.log().erasures().hide(erasures);
-                learner.log().forgetCachedStreams();
+            hasHidden = loop.call((now, effects) -> {
+                log.erasures().hide(erasures);
+                log.forgetCachedStreams();
                 return true;
             }, LOOP_NANOS_MAX);
         }

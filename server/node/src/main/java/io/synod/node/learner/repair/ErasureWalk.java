@@ -2,50 +2,88 @@ package io.synod.node.learner.repair;
 
 import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
-import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.learner.index.StreamCopies;
-import io.synod.node.learner.index.StreamEnd;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
-import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
-import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreHealing;
 import io.synod.node.policy.erasure.ErasurePass;
 import io.synod.node.policy.erasure.Erasures;
-import io.synod.node.policy.erasure.WaitedCopies;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Census;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a learner's log for an {@link ErasurePass}, and takes erased values out of instances that come from another
- * store (rule E12). Only a job of {@link Maintenance} in the store's lane may call it.
- *
- * @param healing null for a learner in memory
- * @param census supplies the copies among the members
+ * Reads and replaces the instances of a learner's log for an {@link ErasurePass}. Only a job of {@link Maintenance} in
+ * the store's lane may call it.
  */
-public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIndex index, KeptErasures record,
-        @Nullable StoreHealing healing, Supplier<Census> census, Scheduler scheduler) {
-
-    private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-    private static final int SPANS_A_PAGE = 10_000;
+public final class ErasureWalk {
 
     /** The last delivered instance, and the values that wait for their turn there. */
     public record Horizon(long instance, List<LogEntry.Values> buffered) {}
+
+    /** Decides what becomes of an instance that cannot be read. */
+    @FunctionalInterface
+    public interface Holes {
+
+        /** A log in memory has no files whose damaged bytes could be dropped. */
+        Holes NONE = (damage, erasures) -> {
+            throw awaitsRepair(damage);
+        };
+
+        /** Returns the instance if it can be read after all; otherwise as {@link ErasureWalk#read}. */
+        @Nullable
+        Delivered pass(RecordDamagedException damage, Erasures erasures) throws IOException, InterruptedException;
+
+        /** @param census supplies the copies among the members */
+        static Holes of(StoreHealing store, Supplier<Census> census) {
+            return (damage, erasures) -> {
+                if (erasures.maySpareAt(damage.instance()) && !census.get().lost().contains(damage.instance())) {
+                    throw awaitsRepair(damage);
+                }
+                return store.readOrDrop(damage.instance());
+            };
+        }
+    }
+
+    private static final long LOOP_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+    private final Learner learner;
+    private final Loop loop;
+    private final DeliveredLog log;
+    private final StreamIndex index;
+    private final LearnerStore store;
+    private final Holes holes;
+    private final Scheduler scheduler;
+
+    public ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIndex index, LearnerStore store, Holes holes,
+            Scheduler scheduler) {
+        this.learner = learner;
+        this.loop = loop;
+        this.log = log;
+        this.index = index;
+        this.store = store;
+        this.holes = holes;
+        this.scheduler = scheduler;
+    }
+
+    private static IOException awaitsRepair(RecordDamagedException damage) {
+        return new IOException("instance " + damage.instance() + " must be repaired first", damage);
+    }
+
+    /** Returns the instances up to one that may have copies of some streams' values, the latest first. */
+    public StreamCopies copiesOf(Collection<Bytes> streams, long through) throws InterruptedException {
+        return index.copiesOf(streams, through);
+    }
 
     /** Returns the present horizon, once the log has it. */
     public Horizon horizon() throws IOException, InterruptedException {
@@ -70,76 +108,12 @@ public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIn
             }
             return stored;
         } catch (RecordDamagedException e) {
-            if (healing == null || erasures.maySpareAt(instance) && !census.get().lost().contains(instance)) {
-                throw new IOException("instance " + instance + " must be repaired first", e);
-            }
-            return healing.readOrDrop(instance);
+            return holes.pass(e, erasures);
         }
     }
 
-    /**
-     * Returns the instances of a part as they are after all erasures that this learner has delivered.
-     *
-     * @throws IOException if some of those erasures are not known
-     */
-    List<Delivered> cleaned(LogPart part) throws IOException, InterruptedException {
-        // An erasure that is delivered later gets a pass of its own, which follows this job.
-        if (!log.erasures().hasAnyFrom(part.erasedThrough() + 1)) {
-            return part.instances();
-        }
-        Horizon horizon = horizon();
-        Erasures erasures = since(part, horizon.instance);
-        ErasurePass pass = new ErasurePass(erasures, horizon.instance, horizon.buffered);
-        // Only later instances say whether a copy is needed that its own instance does not deliver.
-        StreamCopies later = index.copiesOf(part.instances().stream()
-                .flatMap(one -> StreamCopies.undeliveredIn(one).stream()).filter(erasures.streams()::contains)
-                .distinct().toList(), horizon.instance);
-        for (long at = later.previous(); at > part.instances().getLast().instance(); at = later.previous()) {
-            Delivered stored = read(at, erasures);
-            if (stored != null) {
-                var unused = pass.visit(stored);
-            }
-        }
-        List<Delivered> cleaned = new ArrayList<>();
-        for (Delivered fetched : part.instances().reversed()) {
-            cleaned.add(Objects.requireNonNullElse(pass.visit(fetched), fetched));
-        }
-        return cleaned.reversed();
-    }
-
-    /** Puts back into a store the earlier copies that a {@linkplain #cleaned cleaned} part needs for a replay. */
-    void putBackCopiesOf(List<Delivered> part, LearnerStore store) throws IOException, InterruptedException {
-        WaitedCopies copies = new WaitedCopies();
-        Set<Long> snapshots = Set.copyOf(store.snapshots());
-        long first = part.getFirst().instance();
-        for (long at = part.getLast().instance(); at >= first || at >= log.first() - 1 && !copies.isEmpty(); at--) {
-            LearnerSnapshot snapshot =
-                    copies.isEmpty() || !snapshots.contains(at) ? null : readable(store::snapshotAtOrBelow, at);
-            LearnerSnapshot state = snapshot == null || snapshot.instance() != at ? null : copies.visit(snapshot);
-            if (state != null) {
-                store.rewrite(state);
-            }
-            Delivered stored = at >= first ? null : readable(log::unmasked, at);
-            Delivered whole = stored == null ? null : copies.visit(stored);
-            if (whole != null) {
-                replace(List.of(whole), store);
-            } else if (at >= first) {
-                copies.add(part.get((int) (at - first)));
-            }
-        }
-    }
-
-    /** What is damaged is dropped, or comes from another store with its copies. */
-    private static <T> @Nullable T readable(LongFunction<@Nullable T> reader, long instance) {
-        try {
-            return reader.apply(instance);
-        } catch (RecordDamagedException e) {
-            return null;
-        }
-    }
-
-    /** Replaces instances in a store and in memory. They come in descending order. */
-    public void replace(List<Delivered> instances, LearnerStore store) throws IOException, InterruptedException {
+    /** Replaces instances in the store and in memory. They come in descending order. */
+    public void replace(List<Delivered> instances) throws IOException, InterruptedException {
         if (!instances.isEmpty()) {
             store.rewrite(instances);
             onLoop(() -> instances.forEach(log::replaceInMemory));
@@ -152,31 +126,5 @@ public record ErasureWalk(Learner learner, Loop loop, DeliveredLog log, StreamIn
             task.run();
             return true;
         }, LOOP_NANOS_MAX);
-    }
-
-    /** Returns those erasures of a part's streams that its source has not carried out. */
-    private Erasures since(LogPart part, long horizon) throws IOException {
-        Set<Bytes> streams = streamsIn(part);
-        Erasures erasures = log.erasures().upTo(0);
-        for (long after = part.erasedThrough(); after < horizon;) {
-            KeptErasures.Page page = record.page(after, SPANS_A_PAGE);
-            if (!page.gaps().isEmpty()) {
-                throw new IOException("the source has carried out erasures only up to instance " + part.erasedThrough()
-                        + ", and this learner's list of the later ones has a gap, so erased values could come back");
-            }
-            page.spans().stream().filter(span -> span.instance() <= horizon).flatMap(span -> span.erasures().stream())
-                    .filter(erasure -> streams.contains(erasure.stream())).forEach(erasures::add);
-            after = page.through() < page.last() ? page.through() : horizon;
-        }
-        return erasures;
-    }
-
-    private static Set<Bytes> streamsIn(LogPart part) {
-        Set<Bytes> streams = new HashSet<>();
-        for (Delivered delivered : part.instances()) {
-            streams.addAll(StreamEnd.allIn(delivered).keySet());
-            streams.addAll(StreamCopies.undeliveredIn(delivered));
-        }
-        return streams;
     }
 }

@@ -4,13 +4,15 @@ import io.synod.learner.output.Delivered;
 import io.synod.learner.setup.LearnerSettings;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
+import io.synod.node.learner.index.StreamIndex;
+import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.LogPart;
-import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreHealing;
 import io.synod.node.policy.repair.HealingStep;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
 import io.synod.retention.Holding;
+import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out the {@linkplain HealingStep steps} that make a learner's stored log whole (rule K9). Thread-safe. */
-final class Healer {
+public final class Healer {
 
     /** Reads the end of a range at a source. */
     @FunctionalInterface
@@ -29,9 +31,10 @@ final class Healer {
     private static final Logger logger = Logger.of(Healer.class);
 
     private final StoreHealing store;
-    private final LearnerStore rewriting;
     private final Maintenance maintenance;
-    private final ErasureWalk erasures;
+    private final PartEraser erasures;
+    private final DeliveredLog log;
+    private final StreamIndex index;
     private final PeerHoldings holdings;
     private final BooleanSupplier mayGrow;
     private final LearnerSettings.Storing storing;
@@ -41,23 +44,24 @@ final class Healer {
     private final ProgressLog growing;
 
     /** @param mayGrow says whether the learner knows its limits, and has room for earlier instances */
-    Healer(StoreHealing store, LearnerStore rewriting, Maintenance maintenance, ErasureWalk erasures,
-            PeerHoldings holdings, BooleanSupplier mayGrow) {
+    public Healer(StoreHealing store, Maintenance maintenance, PartEraser erasures, DeliveredLog log, StreamIndex index,
+            PeerHoldings holdings, LearnerSettings.Storing storing, BooleanSupplier mayGrow, Scheduler scheduler) {
         this.store = store;
-        this.rewriting = rewriting;
+        this.log = log;
+        this.index = index;
         this.maintenance = maintenance;
         this.erasures = erasures;
         this.holdings = holdings;
         this.mayGrow = mayGrow;
-        this.storing = erasures.learner().storing();
-        this.growing = new ProgressLog(logger, erasures.scheduler()::nanoTime);
+        this.storing = storing;
+        this.growing = new ProgressLog(logger, scheduler::nanoTime);
     }
 
     /** Returns what a source can do for the store now; null for nothing. */
     @Nullable
     HealingStep next(Holding source) {
         Holding own = holdings.own();
-        if (erasures.log().availability().isSuspect() || own.holes().isEmpty() && !own.wantsEarlier()) {
+        if (log.availability().isSuspect() || own.holes().isEmpty() && !own.wantsEarlier()) {
             return null;
         }
         // A step is no longer than the distance of two snapshots, so retention does not drop it again at once.
@@ -80,12 +84,12 @@ final class Healer {
         return maintenance.call(() -> {
             boolean isEarlier = step.range().last() < holdings.own().first();
             if (isEarlier) {
-                erasures.index().onGrowing();
+                index.onGrowing();
             }
             boolean isStored = step.isHole() ? store.prependHole(step.range())
                     : !part.instances().isEmpty() && fill(erasures.cleaned(part));
             if (isStored) {
-                erasures.log().forgetCachedStreams();
+                log.forgetCachedStreams();
                 instances.addAndGet(part.instances().size());
                 report(InstanceRanges.of(step.range().last() - part.instances().size() + 1, step.range().last()), name,
                         isEarlier);
@@ -96,8 +100,8 @@ final class Healer {
 
     private boolean fill(List<Delivered> part) throws IOException, InterruptedException {
         // The copies come first, since nothing would look for them again after a crash.
-        if (erasures.log().erasures().hasAnyFrom(1)) {
-            erasures.putBackCopiesOf(part, rewriting);
+        if (log.erasures().hasAnyFrom(1)) {
+            erasures.putBackCopiesOf(part);
         }
         return store.fill(part);
     }

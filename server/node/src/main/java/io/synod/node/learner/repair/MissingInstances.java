@@ -5,7 +5,6 @@ import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.storage.CopyReader;
-import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreHealing;
 import io.synod.node.policy.erasure.ErasureRecord;
@@ -14,6 +13,7 @@ import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Holding;
+import io.synod.runtime.loop.Loop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -47,7 +46,7 @@ public final class MissingInstances implements Need {
 
     private final StoreCopies copies;
     private final StoreHealing store;
-    private final ErasureWalk learner;
+    private final Loop loop;
     private final DeliveredLog log;
     private final PeerHoldings holdings;
     private final PeerCalls calls;
@@ -62,22 +61,20 @@ public final class MissingInstances implements Need {
      * Opens the remnants.
      *
      * @param hasCaughtUp says whether the learner has caught up since its start, and so knows its limits
-     * @param hasRoom says whether the learner has room for earlier instances
      */
-    public MissingInstances(LearnerStore stored, StoreCopies copies, ErasureWalk learner, Maintenance maintenance,
+    public MissingInstances(StoreHealing store, StoreCopies copies, Healer healer, DeliveredLog log, Loop loop,
             PeerHoldings holdings, PeerCalls calls, CatchUpClient catchUp, CopyReader.Opener opener,
-            BooleanSupplier hasCaughtUp, BooleanSupplier hasRoom) throws IOException {
+            BooleanSupplier hasCaughtUp) throws IOException {
         this.hasCaughtUp = hasCaughtUp;
         this.copies = copies;
-        this.store = Objects.requireNonNull(learner.healing());
-        this.learner = learner;
-        this.log = learner.log();
+        this.store = store;
+        this.loop = loop;
+        this.log = log;
         this.holdings = holdings;
         this.calls = calls;
         this.catchUp = catchUp;
         this.opener = opener;
-        this.healer = new Healer(store, stored, maintenance, learner, holdings,
-                () -> hasCaughtUp.getAsBoolean() && hasRoom.getAsBoolean());
+        this.healer = healer;
         copies.openRemnants(opener);
     }
 
@@ -114,7 +111,7 @@ public final class MissingInstances implements Need {
         for (CopyReader remnant : copies.remnants()) {
             if (remnant.directory().toString().equals(source)) {
                 CopySource giving = remnantSources.computeIfAbsent(remnant,
-                        any -> new CopySource(remnant, healer, learner, catchUp, this::erasuresInRemnants));
+                        any -> new CopySource(remnant, healer, log, loop, catchUp, this::erasuresInRemnants));
                 return giving.takeFromRemnant() || dropIfSpent(remnant);
             }
         }
@@ -165,7 +162,7 @@ public final class MissingInstances implements Need {
         InstanceRanges before = had();
         long endNanos = calls.scheduler().nanoTime() + time.toNanos();
         try (CopyReader copy = opener.open(directory)) {
-            CopySource source = new CopySource(copy, healer, learner, catchUp, this::erasuresElsewhere);
+            CopySource source = new CopySource(copy, healer, log, loop, catchUp, this::erasuresElsewhere);
             boolean hasMore;
             do {
                 hasMore = source.take();

@@ -57,25 +57,34 @@ public final class KeptErasures {
     private boolean needsRewrite;
 
     /**
+     * Makes the record of a learner in memory.
+     *
+     * @param lastErasure the last delivered instance with an erasure; 0 if there is none
+     */
+    public KeptErasures(LogId log, long lastErasure) {
+        this.hasDisk = false;
+        this.log = log;
+        this.last = lastErasure;
+    }
+
+    /**
      * Reads the record of a learner whose store is open.
      *
-     * @param directory the learner's data directory; null for a learner without a disk
+     * @param directory the learner's data directory
      * @param continuation what the log takes over from former logs; null for nothing
      * @param stored the last instance in the store
      * @param lastErasure the last instance with an erasure up to there; 0 if there is none
      */
-    public KeptErasures(@Nullable Path directory, LogId log, @Nullable Continuation continuation, long stored,
+    public KeptErasures(Path directory, LogId log, @Nullable Continuation continuation, long stored,
             long lastErasure) throws IOException {
-        this.hasDisk = directory != null;
+        this.hasDisk = true;
         this.log = log;
         this.last = lastErasure;
-        if (directory != null) {
-            ErasureFile file = ErasureFile.of(directory, log, continuation);
-            file.bequeath(record);
-            // The instances beyond the store are delivered again.
-            index = new ErasureIndex(file.upTo(stored), record);
-            needsRewrite = !index.isTidy();
-        }
+        ErasureFile file = ErasureFile.of(directory, log, continuation);
+        file.bequeath(record);
+        // The instances beyond the store are delivered again.
+        index = new ErasureIndex(file.upTo(stored), record);
+        needsRewrite = !index.isTidy();
     }
 
     /** Sets the action that any thread runs when the record may have got a gap. It must not wait. */

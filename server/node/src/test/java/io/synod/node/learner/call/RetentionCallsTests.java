@@ -45,8 +45,7 @@ class RetentionCallsTests {
             call.<LoopTask>getArgument(0).run(0, mock());
             return true;
         });
-        calls = new RetentionCalls(kept, loop, Logs.inMemory(2, 1), Scheduler.SYSTEM, () -> true, () -> false,
-                () -> true);
+        calls = new RetentionCalls(kept, loop, Logs.inMemory(2, 1), Scheduler.SYSTEM, () -> true);
     }
 
     private static KeptRetention.View view(long revision, long ofCluster, long own) {

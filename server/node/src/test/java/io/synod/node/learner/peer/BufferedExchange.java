@@ -50,7 +50,7 @@ public final class BufferedExchange implements PeerExchange {
         BufferedExchange exchange = new BufferedExchange(http);
         switch (http.getRequestURI().getPath()) {
             case "/peer/stored" -> server.stored(learner.held().holding(), exchange);
-            case "/peer/holding" -> server.holding(learner.repairs().holdings().answer(), exchange);
+            case "/peer/holding" -> server.holding(learner.holdings().answer(), exchange);
             case "/peer/erasures" -> server.erasures(learner.erasureRecord(), exchange.number("after"),
                     exchange.number("through"), exchange);
             default -> {

@@ -31,7 +31,7 @@ class CatchUpClientTests {
         when(learner.restore(any(), any(), any())).thenReturn(progress);
         Loop loop = mock();
         when(loop.call(any(), anyLong())).then(call -> call.<LoopCall<?>>getArgument(0).call(0, mock()));
-        CatchUpClient client = new CatchUpClient(learner, loop, mock(PeerCalls.class, RETURNS_MOCKS), null);
+        CatchUpClient client = new CatchUpClient(learner, loop, mock(PeerCalls.class, RETURNS_MOCKS));
         LearnerSnapshot snapshot = new LearnerSnapshot(9, new LogId(7), Bytes.EMPTY);
 
         assertThat(client.restore(snapshot, 4)).isFalse();

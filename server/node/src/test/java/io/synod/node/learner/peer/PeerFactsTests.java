@@ -11,6 +11,7 @@ import static org.mockito.Mockito.when;
 
 import com.sun.net.httpserver.HttpServer;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.node.learner.Checkpoints;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
@@ -69,11 +70,11 @@ class PeerFactsTests {
         PeerMembership membership = new PeerMembership(() -> Memberships.configured(LOG,
                 Membership.configured(Levels.OLDEST, new ClusterLayout(1, 1, 1, false), Quorums.majority(1), 1)),
                 Levels.OWN);
-        PeerServer served = new PeerServer(log, mock(), null, seals, membership, 0);
+        PeerServer served = new PeerServer(log, mock(), Checkpoints.NONE, seals, membership, 0);
         LearnerPart learner = mock(LearnerPart.class, RETURNS_DEEP_STUBS);
         when(learner.calls().peerServer()).thenReturn(served);
         when(learner.held().holding()).thenReturn(HOLDING);
-        when(learner.repairs().holdings().answer()).thenReturn(new HeldLog(2, LOG, HOLDING, HASHES));
+        when(learner.holdings().answer()).thenReturn(new HeldLog(2, LOG, HOLDING, HASHES));
         when(learner.erasureRecord()).thenReturn(record);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/peer", exchange -> {

@@ -13,6 +13,7 @@ import io.synod.learner.setup.LearnerRecovery;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.learner.state.LogState;
+import io.synod.node.learner.Checkpoints;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.record.RecordDamagedException;
@@ -182,14 +183,14 @@ class PeerTransferTests {
     private final PartialStore store = new PartialStore();
     private volatile Memberships served = membership(1, Levels.OLDEST);
     private Memberships known = membership(1, Levels.OLDEST);
-    private volatile PeerServer peerServer = peerServer(null);
+    private volatile PeerServer peerServer = peerServer(Checkpoints.NONE);
     private final List<String> asked = new ArrayList<>();
     private UnaryOperator<byte[]> damage = bytes -> bytes;
     private Consumer<Headers> change = _ -> {};
     private HttpServer server;
     private PeerSource source;
 
-    private PeerServer peerServer(@Nullable CheckpointStore checkpoints) {
+    private PeerServer peerServer(Checkpoints checkpoints) {
         return new PeerServer(Logs.onStore(2, 1, store), store, checkpoints,
                 new PeerSeals(() -> this.serverKeys, CLUSTER, new SplittableRandom(1)),
                 new PeerMembership(() -> served, Levels.OWN), 0);

@@ -14,6 +14,7 @@ import static org.mockito.Mockito.when;
 
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
+import io.synod.learner.setup.LearnerSettings;
 import io.synod.learner.state.BufferedValues;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.log.DeliveredLog;
@@ -81,9 +82,10 @@ class HealerTests {
         }).when(store).rewrite(any(LearnerSnapshot.class));
         Loop loop = mock();
         when(loop.call(any(), anyLong())).thenReturn(true);
-        return new Healer(healing, store, maintenance,
-                new ErasureWalk(mock(RETURNS_DEEP_STUBS), loop, log, mock(), mock(), healing, mock(), Scheduler.SYSTEM),
-                mock(RETURNS_DEEP_STUBS), () -> true);
+        ErasureWalk walk =
+                new ErasureWalk(mock(RETURNS_DEEP_STUBS), loop, log, mock(), store, mock(), Scheduler.SYSTEM);
+        return new Healer(healing, maintenance, new PartEraser(walk, log, mock(), store), log, mock(),
+                mock(RETURNS_DEEP_STUBS), LearnerSettings.Storing.MEMORY, () -> true, Scheduler.SYSTEM);
     }
 
     /** The value waits from instance 3 until instance 5, which returns. Instance 4 is still a hole. */

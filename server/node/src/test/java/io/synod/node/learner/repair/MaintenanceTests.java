@@ -10,8 +10,11 @@ import io.synod.node.policy.repair.MaintenanceQueue.Lane;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -82,5 +85,38 @@ class MaintenanceTests {
 
         assertThat(isWritten).isTrue();
         assertThat(next).isCompletedWithValue(false);
+    }
+
+    /** The job outlasts the second for which other threads are awaited, and the interrupt of the closing thread. */
+    @Test
+    void theCloseWaitsForASlowJobAlsoOnAnInterruptedThread() {
+        AtomicBoolean isWritten = new AtomicBoolean();
+        Maintenance maintenance = new Maintenance(Scheduler.SYSTEM);
+        var _ = maintenance.request(new Job("keep", Lane.OBJECTS, () -> {
+            Scheduler.SYSTEM.sleep(Duration.ofMillis(1_200));
+            isWritten.set(true);
+            return Duration.ZERO;
+        }));
+
+        Thread.currentThread().interrupt();
+        maintenance.close();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(isWritten).isTrue();
+    }
+
+    @Test
+    void theCloseEndsTheRestOfAKeeper() throws Exception {
+        AtomicReference<@Nullable Thread> worker = new AtomicReference<>();
+        try (Maintenance maintenance = new Maintenance(Scheduler.SYSTEM)) {
+            var _ = maintenance.request(new Job("resting-keeper", Lane.ORIGINS, () -> {
+                worker.set(Thread.currentThread());
+                return Duration.ofHours(1);
+            })).get();
+            await().pollInterval(Duration.ofMillis(1))
+                    .until(() -> Objects.requireNonNull(worker.get()).getState() == Thread.State.TIMED_WAITING);
+        }
+
+        assertThat(Objects.requireNonNull(worker.get()).getName()).doesNotContain("resting-keeper");
     }
 }

@@ -278,7 +278,7 @@ class KeptErasuresTests {
 
     @Test
     void e10ALearnerInMemoryNamesWhatItHasDroppedAndDoesNotFetchItAgain() throws IOException {
-        KeptErasures record = filled(new KeptErasures(null, LOG, null, 0, KeptErasures.IN_MEMORY_MAX + 5L));
+        KeptErasures record = filled(new KeptErasures(LOG, KeptErasures.IN_MEMORY_MAX + 5L));
         record.add(span(2));
 
         assertThat(record.page(0, 1).spans()).containsExactly(span(6));
