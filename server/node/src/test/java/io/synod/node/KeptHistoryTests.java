@@ -104,15 +104,15 @@ class KeptHistoryTests {
     void k6ALearnerOutwaitsPeersThatFailOrAreSilentOrHoldLess() throws Exception {
         try (InProcessCluster cluster = cluster(3)) {
             leaveThirdBehind(cluster, 2 * VALUES_OF_A_SNAPSHOT);
-            cluster.refuse("/peer/log", 503);
+            cluster.refuse("/peer/records", 503);
             cluster.start(THIRD);
             assertWaits(cluster, THIRD, "answers 503");
-            cluster.refuse("/peer/log", 404);
+            cluster.refuse("/peer/records", 404);
             assertWaits(cluster, THIRD, "answers 404");
 
             cluster.stop(FIRST);
             shrink(cluster, SECOND);
-            cluster.serve("/peer/log");
+            cluster.serve("/peer/records");
             assertWaits(cluster, THIRD, "by a lower limit of its own");
 
             cluster.start(FIRST);

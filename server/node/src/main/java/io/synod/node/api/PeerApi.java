@@ -36,7 +36,7 @@ final class PeerApi {
     private static final Parameter LOG = text(QUERY, "log", "The id of the log that the positions are of");
 
     static final List<Call> ALL = List.of(
-            call("GET", "/peer/log", "transferLog", "The decided batches").sealed()
+            call("GET", "/peer/log", "transferLog", "The decided batches, for a learner of version 0.7.0").sealed()
                     .parameter(number(QUERY, "from", "The first instance").required())
                     .handledBy(served -> request -> server(served).log(request.number("from"), request.exchange())),
             call("GET", "/peer/snapshot", "transferSnapshot", "The log's state at an instance").sealed()

@@ -1,22 +1,21 @@
 package io.synod.simulation.learner;
 
+import io.synod.learner.output.Delivered;
 import io.synod.node.learner.LearnerPart;
-import io.synod.node.learner.peer.LogFrames;
 import io.synod.node.learner.peer.PeerExchange;
 import io.synod.node.learner.peer.PeerServer;
+import io.synod.node.learner.record.LogPart;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.InstanceRanges;
 import io.synod.simulation.random.SeededRandom;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerAnswer implements PeerExchange {
 
     static final String ORIGINS_PATH = "/peer/origins";
-    private static final String LOG_PATH = "/peer/log";
+    private static final String RECORDS_PATH = "/peer/records";
 
     private final URI target;
     private final Map<String, String> query = new HashMap<>();
@@ -48,14 +47,13 @@ final class PeerAnswer implements PeerExchange {
         PeerServer server = learner.calls().peerServer();
         try {
             switch (target.getPath()) {
-                case LOG_PATH -> server.log(number("from"), this);
                 case "/peer/snapshot" -> server.snapshot(number("instance"), (int) number("offset"), this);
                 case "/peer/snapshots" -> server.snapshots(this);
                 case "/peer/checkpoints" -> server.checkpoints(this);
                 case "/peer/checkpoint" -> server.checkpoint(number("instance"), query.getOrDefault("name", ""), this);
                 case "/peer/tail" -> server.tail(query.getOrDefault("name", ""), number("after"), this);
                 case "/peer/stored" -> server.stored(learner.held().holding(), this);
-                case "/peer/records" -> server.records(number("first"), number("last"), number("bytes"), this);
+                case RECORDS_PATH -> server.records(number("first"), number("last"), number("bytes"), this);
                 case "/peer/holding" -> server.holding(learner.holdings().answer(), this);
                 case "/peer/erasures" ->
                         server.erasures(learner.erasureRecord(), number("after"), number("through"), this);
@@ -77,35 +75,30 @@ final class PeerAnswer implements PeerExchange {
         return target.getPath().equals("/peer/checkpoints");
     }
 
-    /** Returns the instance with which the body begins; 0 unless the body is a part of the log. */
-    long firstInstance() {
-        return target.getPath().equals(LOG_PATH) && status == HttpURLConnection.HTTP_OK ? number("from") : 0;
+    /** Returns the instances in the body; none unless the body is a part of the log. */
+    List<Delivered> instances() {
+        return target.getPath().equals(RECORDS_PATH) && status == HttpURLConnection.HTTP_OK ? part().instances()
+                : List.of();
     }
 
-    /** Returns the batches in the body; none unless the body is a part of the log. */
-    List<Bytes> batches() throws IOException {
-        List<Bytes> batches = new ArrayList<>();
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes()));
-        while (firstInstance() > 0 && in.available() > 0) {
-            batches.add(Objects.requireNonNull(LogFrames.read(firstInstance() + batches.size(), in)));
-        }
-        return batches;
+    private LogPart part() {
+        return LogPart.of(bytes(), new InstanceRanges.Range(number("first"), number("last")));
     }
 
-    /** Replaces the body with other batches from the same instance on. */
-    void replaceBatches(List<Bytes> batches) throws IOException {
+    /** Replaces the instances in the body, as if the peer had read those. */
+    void replaceInstances(List<Delivered> instances) {
+        byte[] replaced = new LogPart(instances, part().erasedThrough()).toBytes();
         body.reset();
-        for (int at = 0; at < batches.size(); at++) {
-            LogFrames.write(firstInstance() + at, batches.get(at), body);
-        }
+        body.writeBytes(replaced);
+        headers.put("Synod-Length", Integer.toString(replaced.length));
+        headers.put("Synod-Checksum", Long.toHexString(Bytes.wrap(replaced).checksum()));
     }
 
     /** Flips a bit in a body that has checksums, or puts a proxy's page in place of the answer. */
     void disturb(SeededRandom random) {
         byte[] given = bytes();
         body.reset();
-        if (given.length > 0 && (firstInstance() > 0 || headers.containsKey("Synod-Checksum"))
-                && random.nextBoolean()) {
+        if (given.length > 0 && headers.containsKey("Synod-Checksum") && random.nextBoolean()) {
             given[random.between(0, given.length - 1)] ^= 1;
             body.writeBytes(given);
         } else {

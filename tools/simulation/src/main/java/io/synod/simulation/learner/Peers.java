@@ -2,12 +2,12 @@ package io.synod.simulation.learner;
 
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.learner.Learner;
+import io.synod.learner.output.Delivered;
 import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.membership.Member;
 import io.synod.runtime.Node;
-import io.synod.simulation.disk.LearnerDisk;
 import io.synod.simulation.process.Life;
 import io.synod.simulation.process.SimulatedScheduler;
 import io.synod.simulation.process.SimulatedThread;
@@ -174,33 +174,38 @@ final class Peers implements ServiceCalls.Connector {
     }
 
     /** Runs at the peer. A simulated log never has the bytes at which the product ends an answer, so this ends it. */
-    private PeerAnswer serve(HostedLearner peer, String target) throws IOException {
+    private PeerAnswer serve(HostedLearner peer, String target) {
         PeerAnswer answer = new PeerAnswer(target);
         if (answer.listsCheckpoints()) {
             around.vouchingCheck().listed(learner.id(), peer);
         }
         answer.serve(peer.part());
-        List<Bytes> batches = LearnerDisk.read(answer::batches);
+        List<Delivered> instances = answer.instances();
         int instancesMax = random.between(1, INSTANCES_AN_ANSWER_MAX);
-        if (batches.size() > instancesMax) {
-            batches = batches.subList(0, instancesMax);
-            answer.replaceBatches(batches);
+        if (instances.size() > instancesMax) {
+            instances = instances.subList(instances.size() - instancesMax, instances.size());
+            answer.replaceInstances(instances);
         }
-        around.erasureCheck().served(peer.host(), peer.log(), answer.firstInstance(), batches);
+        if (!instances.isEmpty()) {
+            around.erasureCheck().served(peer.host(), peer.log(), instances.getFirst().instance(),
+                    instances.stream().map(Delivered::batch).toList());
+        }
         return answer;
     }
 
     /** Sometimes replaces the first batch of which acceptors have shown the learner what was decided. */
-    private PeerAnswer spoiled(PeerAnswer answer) throws IOException {
-        List<Bytes> batches = answer.batches();
+    private PeerAnswer spoiled(PeerAnswer answer) {
+        List<Delivered> instances = new ArrayList<>(answer.instances());
         around.faults().erasures.replayed +=
-                batches.stream().filter(batch -> RewrittenBatch.headLength(batch) > 0).count();
+                instances.stream().filter(one -> RewrittenBatch.headLength(one.batch()) > 0).count();
         if (random.chance(around.options().learnerFaults().wrongShare())) {
-            for (int at = 0; at < batches.size(); at++) {
-                if (learner.knowsDecision(answer.firstInstance() + at)) {
+            for (int at = 0; at < instances.size(); at++) {
+                Delivered right = instances.get(at);
+                if (learner.knowsDecision(right.instance())) {
                     around.faults().wrongBatches++;
-                    batches.set(at, batches.get(at).isEmpty() ? Bytes.ofUtf8("wrong") : Bytes.EMPTY);
-                    answer.replaceBatches(batches);
+                    instances.set(at, new Delivered(right.instance(),
+                            right.batch().isEmpty() ? Bytes.ofUtf8("wrong") : Bytes.EMPTY, List.of()));
+                    answer.replaceInstances(instances);
                     break;
                 }
             }

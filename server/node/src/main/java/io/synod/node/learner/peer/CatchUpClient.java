@@ -178,7 +178,7 @@ public final class CatchUpClient {
 
     private void takeLog(String peer, long from, long known) throws InterruptedException {
         try {
-            long count = calls.at(peer).log(from, (logId, first, batches) -> {
+            long count = calls.at(peer).fetchFrom(from, (logId, first, batches) -> {
                 learn(logId, first, batches);
                 taken.report("Catching up from other learners has reached instance {} of {}",
                         first + batches.size() - 1, known);

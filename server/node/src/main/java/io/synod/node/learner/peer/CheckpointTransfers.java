@@ -29,7 +29,7 @@ public record CheckpointTransfers(CheckpointStore target) {
         peer.checkpoint(log, offer, bytes -> target.putCopy(offer.name(), state, offer.timeMillis(), bytes));
     }
 
-    /** Appends to the newest checkpoint of an object those values that one answer from a peer's log has. */
+    /** Appends to the newest checkpoint of an object those values that one fetch from a peer's log brings. */
     public void extend(PeerSource peer, LogId log, String name) throws IOException, InterruptedException {
         Checkpoint base = target.newest(name);
         if (base == null) {
@@ -49,7 +49,7 @@ public record CheckpointTransfers(CheckpointStore target) {
         ObjectTails tails = new ObjectTails(List.of(base));
         // Only the table of sessions tells which of a batch's values are delivered.
         LogState state = LogState.of(atBase);
-        long count = peer.log(base.instance() + 1, (theirs, first, batches) -> {
+        long count = peer.fetchFrom(base.instance() + 1, (theirs, first, batches) -> {
             PeerSource.requireLog(log, theirs);
             batches.forEach(batch -> tails.add(batch, state.apply(tails.last() + 1, batch)));
         });

@@ -39,15 +39,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the other learners. {@code GET /peer/log?from=} gives the decided log from an instance on, a part at
- * a time. {@code GET /peer/snapshot} gives the log's state at one of the instances that {@code GET /peer/snapshots}
- * lists. Both transfers can resume where they broke off. {@code GET /peer/checkpoints} lists the checkpoints from which
- * applications restart, one line of instance, URL-encoded name and time each.
- * {@code GET /peer/checkpoint?instance=&name=} gives an application's bytes.
+ * Serves the other learners. {@code GET /peer/holding} gives a {@link HeldLog}, and
+ * {@code GET /peer/records?first=&last=&bytes=} a range of the log as a {@link LogPart}. {@code GET /peer/snapshot}
+ * gives the log's state at one of the instances that {@code GET /peer/snapshots} lists, and can resume where it broke
+ * off. {@code GET /peer/checkpoints} lists the checkpoints from which applications restart, one line of instance,
+ * URL-encoded name and time each. {@code GET /peer/checkpoint?instance=&name=} gives an application's bytes.
  * {@code GET /peer/stored} says how much of the log is on the disk. {@code GET /peer/erasures?after=&through=} gives a
- * part of the record of erasures. {@code GET /peer/holding} gives a {@link HeldLog}, and
- * {@code GET /peer/records?first=&last=&bytes=} a {@link LogPart}. {@code GET /peer/tail?name=&after=} gives a
- * {@link PeerTail}.
+ * part of the record of erasures. {@code GET /peer/tail?name=&after=} gives a {@link PeerTail}.
  *
  * <p>Each answer names the log and the membership ({@link PeerMembership}). If the cluster has a key, bodies are sealed
  * ({@link PeerSeals}). A refused call throws {@link ProblemException} before it begins its answer. Thread-safe.
@@ -84,7 +82,10 @@ public final class PeerServer {
         this.checkpoints = checkpoints;
     }
 
-    /** Writes the decided batches from an instance on as {@link LogFrames}, up to the log's end or a size limit. */
+    /**
+     * Writes the decided batches from an instance on as {@link LogFrames}, up to the log's end or a size limit. Only
+     * learners of version 0.7.0 ask for them, while their cluster is upgraded.
+     */
     public void log(long from, PeerExchange exchange) throws IOException {
         transfer(() -> {
             Delivered delivered = first(from);
@@ -220,7 +221,7 @@ public final class PeerServer {
         writeChecked(() -> log.origins().offer(new StreamOrigins.Gap(first, last)), exchange);
     }
 
-    /** Writes the end of a range as a {@link LogPart}, for a learner that repairs its log. */
+    /** Writes the end of a range as a {@link LogPart}, for a learner that lacks it. */
     public void records(long first, long last, long bytesMax, PeerExchange exchange) throws IOException {
         if (first < 1 || last < first) {
             throw ProblemException.badRequest("first and last must be instances from 1, in ascending order");

@@ -1,6 +1,7 @@
 package io.synod.node.learner.peer;
 
 import io.synod.checkpoint.Checkpoint;
+import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.node.learner.checkpoint.CheckpointDeletion;
@@ -14,8 +15,6 @@ import io.synod.node.policy.retention.ObjectBase;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -68,9 +67,13 @@ public record PeerSource(URI peer, PeerCalls peers) {
     private static final int CONNECT_MILLIS_MAX = 3_000;
     /** The longest time for which a peer may be silent, also in the middle of an answer. */
     private static final int SILENT_MILLIS_MAX = 10_000;
-    private static final int PART_INSTANCES = 256;
-    private static final int PART_BYTES = 1 << 20;
-    private static final int BUFFER_BYTES = 1 << 16;
+    private static final int PIECE_INSTANCES = 256;
+    private static final int PIECE_BYTES = 1 << 20;
+    private static final int FIRST_RANGE_INSTANCES = 32;
+    private static final int RANGE_INSTANCES_MAX = 8_192;
+    private static final int RANGE_GROWTH = 4;
+    /** After so many bytes the caller decides again whether it needs more, and from whom. */
+    private static final long TURN_BYTES = 64L << 20;
     private static final int SNAPSHOT_TRIES = 5;
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final int HEX = 16;
@@ -103,40 +106,54 @@ public record PeerSource(URI peer, PeerCalls peers) {
     }
 
     /**
-     * Takes as much of the log, from an instance on, as the peer gives in one answer.
+     * Fetches the log from an instance on, range by range, until the peer's next hole, its end, or some 64 MB.
      *
-     * @return how many instances came
-     * @throws GoneException if the peer no longer has the instance
+     * @return how many instances came; 0 if the peer's log ends before the instance
+     * @throws GoneException if the peer has dropped the instance, or cannot read it
      */
-    long log(long from, LogConsumer consumer) throws IOException, InterruptedException {
+    long fetchFrom(long from, LogConsumer consumer) throws IOException, InterruptedException {
+        HeldLog held = held();
+        InstanceRanges sound = held.holding().sound();
+        // A holding names only what is stored, and the peer may have the instance in its memory all the same.
+        long last = sound.contains(from) ? sound.around(from).last() : from;
         long next = from;
-        try (Answer answer = get("/peer/log?from=" + from);
-                InputStream body = answer.body();
-                DataInputStream in = new DataInputStream(new BufferedInputStream(body, BUFFER_BYTES))) {
-            LogId logId = logId(answer.response);
-            while (true) {
-                List<Bytes> part = part(next, in);
-                if (part.isEmpty()) {
-                    return next - from;
-                }
-                consumer.accept(logId, next, part);
-                next += part.size();
-            }
-        }
-    }
-
-    private static List<Bytes> part(long first, DataInputStream in) throws IOException {
-        List<Bytes> part = new ArrayList<>();
-        long bytes = 0;
-        while (part.size() < PART_INSTANCES && bytes < PART_BYTES) {
-            Bytes batch = LogFrames.read(first + part.size(), in);
-            if (batch == null) {
+        long count = FIRST_RANGE_INSTANCES;
+        for (long bytes = 0; next <= last && bytes < TURN_BYTES;) {
+            InstanceRanges.Range asked = new InstanceRanges.Range(next, Math.min(last, next + count - 1));
+            LogPart part = fetch(held.log(), asked, LogPart.BYTES_MAX);
+            int given = part.instances().size();
+            if (given == asked.count()) {
+                handOver(held.log(), part.instances(), consumer);
+                next += given;
+                bytes += part.bytes();
+                // The next range aims at half of an answer's bytes, so that larger instances usually fit too.
+                count = Math.clamp(given * (LogPart.BYTES_MAX / 2) / part.bytes(), 1,
+                        Math.min(RANGE_GROWTH * count, RANGE_INSTANCES_MAX));
+            } else if (asked.count() > 1) {
+                // The answer has only the end of the range, for its size or for a hole, and the beginning is due.
+                count = Math.max(1, given / 2);
+            } else {
                 break;
             }
-            part.add(batch);
-            bytes += batch.length();
         }
-        return part;
+        if (next == from && from <= held.holding().last()) {
+            throw new GoneException(peer + " does not have instance " + from);
+        }
+        return next - from;
+    }
+
+    /** The learner's loop takes each piece in one round, so the pieces are small. */
+    private static void handOver(LogId log, List<Delivered> instances, LogConsumer consumer)
+            throws IOException, InterruptedException {
+        for (int at = 0; at < instances.size();) {
+            long first = instances.get(at).instance();
+            List<Bytes> piece = new ArrayList<>();
+            for (long bytes = 0; at < instances.size() && piece.size() < PIECE_INSTANCES && bytes < PIECE_BYTES; at++) {
+                piece.add(instances.get(at).batch());
+                bytes += piece.getLast().length();
+            }
+            consumer.accept(log, first, piece);
+        }
     }
 
     /**
@@ -213,12 +230,16 @@ public record PeerSource(URI peer, PeerCalls peers) {
      * @throws IOException also if the peer has another log
      */
     public HeldLog held(LogId log) throws IOException {
+        HeldLog held = held();
+        if (held.log().isKnown()) {
+            requireLog(log, held.log());
+        }
+        return held;
+    }
+
+    private HeldLog held() throws IOException {
         try (Answer answer = get("/peer/holding")) {
-            HeldLog held = HeldLog.ofLines(logId(answer.response), lines(answer));
-            if (held.log().isKnown()) {
-                requireLog(log, held.log());
-            }
-            return held;
+            return HeldLog.ofLines(logId(answer.response), lines(answer));
         }
     }
 
@@ -274,11 +295,12 @@ public record PeerSource(URI peer, PeerCalls peers) {
     }
 
     /**
-     * Returns the end of a range as the peer has stored it; no instances if the peer lacks the last one.
+     * Fetches the end of a range as the peer has stored it; no instances if the peer lacks the last one. Every
+     * instance that comes from a peer comes through this call.
      *
      * @throws IOException also if the peer has another log, or the answer was changed on its way
      */
-    public LogPart records(LogId log, InstanceRanges.Range range, long bytesMax) throws IOException {
+    public LogPart fetch(LogId log, InstanceRanges.Range range, long bytesMax) throws IOException {
         try {
             return LogPart.of(
                     checked(log,

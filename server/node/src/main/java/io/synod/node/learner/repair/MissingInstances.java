@@ -118,7 +118,7 @@ public final class MissingInstances implements Need {
         Holding offered = offers().get(source);
         HealingStep step = offered == null ? null : healer.next(offered);
         return step != null && healer.take(step, source, source.equals(OWN) ? log::part
-                : (range, bytesMax) -> calls.at(source).records(log.logId(), range, bytesMax));
+                : (range, bytesMax) -> calls.at(source).fetch(log.logId(), range, bytesMax));
     }
 
     /** Returns those of some instances that the learner is meant to keep. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +27,10 @@ public final class BufferedExchange implements PeerExchange {
      *
      * @throws ProblemException if the server refuses the request
      */
-    public static byte[] ask(PeerServer server, HttpExchange http) throws IOException {
+    static byte[] ask(PeerServer server, Supplier<HeldLog> held, HttpExchange http) throws IOException {
         BufferedExchange exchange = new BufferedExchange(http);
         switch (http.getRequestURI().getPath()) {
+            case "/peer/holding" -> server.holding(held.get(), exchange);
             case "/peer/log" -> server.log(exchange.number("from"), exchange);
             case "/peer/tail" -> server.tail(exchange.parameter("name"), exchange.number("after"), exchange);
             case "/peer/records" ->
@@ -44,17 +46,16 @@ public final class BufferedExchange implements PeerExchange {
         return exchange.body.toByteArray();
     }
 
-    /** Answers as {@link #ask(PeerServer, HttpExchange)} does, and also the calls that need the whole learner. */
+    /** Answers as a server alone does, and also the calls that need the whole learner. */
     public static byte[] ask(LearnerPart learner, HttpExchange http) throws IOException {
         PeerServer server = learner.calls().peerServer();
         BufferedExchange exchange = new BufferedExchange(http);
         switch (http.getRequestURI().getPath()) {
             case "/peer/stored" -> server.stored(learner.held().holding(), exchange);
-            case "/peer/holding" -> server.holding(learner.holdings().answer(), exchange);
             case "/peer/erasures" -> server.erasures(learner.erasureRecord(), exchange.number("after"),
                     exchange.number("through"), exchange);
             default -> {
-                return ask(server, http);
+                return ask(server, learner.holdings()::answer, http);
             }
         }
         return exchange.body.toByteArray();

@@ -30,6 +30,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.membership.Membership;
 import io.synod.protocol.membership.Memberships;
+import io.synod.retention.Holding;
 import io.synod.runtime.thread.Scheduler;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -105,7 +106,8 @@ class CheckpointTransfersTests {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/peer", exchange -> {
             try (exchange) {
-                byte[] body = BufferedExchange.ask(served, exchange);
+                byte[] body = BufferedExchange.ask(served,
+                        () -> new HeldLog(0, LOG, Holding.inMemory(log.first(), log.last()), List.of()), exchange);
                 exchange.sendResponseHeaders(200, body.length);
                 exchange.getResponseBody().write(body);
             }

@@ -102,7 +102,7 @@ class PeerFactsTests {
     void aPeerTellsItsHolesAndHasStoredTheLogOnlyUpToTheFirst() throws IOException {
         assertThat(peer.held(LOG)).isEqualTo(new HeldLog(2, LOG, HOLDING, HASHES));
         assertThat(peer.stored(LOG)).isEqualTo(4);
-        assertThat(peer.records(LOG, new Range(1, 1), 100).instances()).containsExactly(log.get(1));
+        assertThat(peer.fetch(LOG, new Range(1, 1), 100).instances()).containsExactly(log.get(1));
     }
 
     @Test
@@ -132,6 +132,6 @@ class PeerFactsTests {
         assertThatIOException().isThrownBy(() -> peer.held(LOG));
         assertThatIOException().isThrownBy(() -> peer.stored(LOG));
         assertThatIOException().isThrownBy(() -> peer.forEachErasure(LOG, GAP, _ -> {}));
-        assertThatIOException().isThrownBy(() -> peer.records(LOG, new Range(1, 1), 100));
+        assertThatIOException().isThrownBy(() -> peer.fetch(LOG, new Range(1, 1), 100));
     }
 }

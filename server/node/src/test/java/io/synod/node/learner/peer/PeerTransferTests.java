@@ -2,6 +2,8 @@ package io.synod.node.learner.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
@@ -16,6 +18,7 @@ import io.synod.learner.state.LogState;
 import io.synod.node.learner.Checkpoints;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.Logs;
+import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.storage.LearnerStore;
@@ -25,6 +28,7 @@ import io.synod.node.policy.exchange.CheckpointExchange.Offer;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ClusterLayout;
+import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.Quorums;
@@ -38,16 +42,16 @@ import io.synod.protocol.membership.Memberships;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.SealKey;
 import io.synod.protocol.stream.Labels;
+import io.synod.retention.Holding;
 import io.synod.runtime.storage.StorageState;
 import io.synod.runtime.thread.Scheduler;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,10 +60,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +80,7 @@ class PeerTransferTests {
     private static final long FIRST = 101;
     private static final long SNAPSHOT = 200;
     private static final long LAST = 900;
+    private static final InstanceRanges.Range ALL = new InstanceRanges.Range(FIRST, LAST);
     private static final long CLUSTER = 42;
     private static final SealKey KEY = SealKey.draw(1, new SplittableRandom(2));
 
@@ -91,6 +98,7 @@ class PeerTransferTests {
         public void attach(StoreReports reports) {}
 
         private volatile @Nullable StoreDamage damage;
+        private volatile long largeFrom = Long.MAX_VALUE;
 
         @Override
         public void append(RecordWindow window, LogId logId) {}
@@ -143,7 +151,7 @@ class PeerTransferTests {
                 throw new RecordDamagedException(instance, known.what(), new IOException());
             }
             return instance < FIRST || instance > LAST ? null
-                    : new Delivered(instance, batch(instance, 300), List.of());
+                    : new Delivered(instance, batch(instance, instance < largeFrom ? 300 : 100_000), List.of());
         }
 
         @Override
@@ -184,6 +192,7 @@ class PeerTransferTests {
     private volatile Memberships served = membership(1, Levels.OLDEST);
     private Memberships known = membership(1, Levels.OLDEST);
     private volatile PeerServer peerServer = peerServer(Checkpoints.NONE);
+    private volatile Holding holding = Holding.inMemory(FIRST, LAST);
     private final List<String> asked = new ArrayList<>();
     private UnaryOperator<byte[]> damage = bytes -> bytes;
     private Consumer<Headers> change = _ -> {};
@@ -228,7 +237,8 @@ class PeerTransferTests {
     private void answer(HttpExchange exchange) throws IOException {
         asked.add(exchange.getRequestURI().toString());
         try {
-            byte[] whole = BufferedExchange.ask(peerServer, exchange);
+            byte[] whole = BufferedExchange.ask(peerServer, () -> new HeldLog(0, LogId.UNKNOWN, holding, List.of()),
+                    exchange);
             change.accept(exchange.getResponseHeaders());
             byte[] sent = damage.apply(whole);
             exchange.sendResponseHeaders(200, whole.length);
@@ -255,7 +265,7 @@ class PeerTransferTests {
 
     private List<Bytes> take(long from) throws IOException, InterruptedException {
         List<Bytes> taken = new ArrayList<>();
-        var _ = source.log(from, (_, first, batches) -> {
+        var _ = source.fetchFrom(from, (_, first, batches) -> {
             assertThat(first).isEqualTo(from + taken.size());
             taken.addAll(batches);
         });
@@ -279,8 +289,26 @@ class PeerTransferTests {
 
     @Test
     void s12WhatIsThereNoMoreIsToldAsGone() {
-        assertThatThrownBy(() -> take(FIRST - 1)).isInstanceOf(PeerSource.GoneException.class)
-                .hasMessageContaining("410");
+        assertThatThrownBy(() -> take(FIRST - 1)).isInstanceOf(PeerSource.GoneException.class);
+        holding = Holding.inMemory(1, LAST);
+        assertThatThrownBy(() -> take(FIRST - 1)).as("dropped since the peer has named its holding")
+                .isInstanceOf(PeerSource.GoneException.class);
+    }
+
+    @Test
+    void anInstanceThatThePeerHasNotStoredYetIsFetched() throws Exception {
+        holding = Holding.inMemory(FIRST, LAST - 1);
+        assertThat(take(LAST)).isEqualTo(log(LAST));
+    }
+
+    /** An answer has only the end of a range that is too large for it. */
+    @Test
+    void aRangeThatExceedsAnAnswerIsFetchedInSmallerOnes() throws Exception {
+        store.largeFrom = LAST - 60;
+
+        assertThat(take(FIRST)).isEqualTo(LongStream.rangeClosed(FIRST, LAST)
+                .mapToObj(instance -> Objects.requireNonNull(store.read(instance)).batch()).toList());
+        assertThat(asked).hasSizeLessThan(25);
     }
 
     /** Retention may cut the log where it keeps no snapshot, so that a checkpoint is the earliest state. */
@@ -308,7 +336,7 @@ class PeerTransferTests {
         long damaged = store.snapshot.instance() + 20;
         store.damage = new StoreDamage(damaged, damaged + 2, "a bit flipped");
         assertThat(take(FIRST)).isEqualTo(log(FIRST).subList(0, (int) (damaged - FIRST)));
-        assertThatThrownBy(() -> take(damaged)).isInstanceOf(IOException.class).hasMessageContaining("503");
+        assertThatThrownBy(() -> take(damaged)).isInstanceOf(PeerSource.GoneException.class);
         assertThat(take(damaged + 3)).isEqualTo(log(damaged + 3));
         assertThatThrownBy(() -> source.snapshot(damaged)).isInstanceOf(PeerSource.GoneException.class);
     }
@@ -341,12 +369,12 @@ class PeerTransferTests {
     }
 
     private void takeOverBreaks() throws Exception {
-        damage = bytes -> Arrays.copyOf(bytes, Math.min(bytes.length, 200_000));
+        damage = bytes -> Arrays.copyOf(bytes, Math.min(bytes.length, 80_000));
         List<Bytes> taken = new ArrayList<>();
         int breaks = 0;
         while (taken.size() < LAST - FIRST + 1 && breaks < 100) {
             try {
-                var _ = source.log(FIRST + taken.size(), (_, _, batches) -> taken.addAll(batches));
+                var _ = source.fetchFrom(FIRST + taken.size(), (_, _, batches) -> taken.addAll(batches));
             } catch (IOException e) {
                 breaks++;
             }
@@ -363,7 +391,8 @@ class PeerTransferTests {
                 flipped[at] ^= 0x40;
                 return flipped;
             };
-            assertThatThrownBy(() -> take(FIRST)).as("byte %s", at).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> source.fetch(LogId.UNKNOWN, ALL, LogPart.BYTES_MAX)).as("byte %s", at)
+                    .hasMessageContaining("checksum");
         }
     }
 
@@ -435,7 +464,7 @@ class PeerTransferTests {
     }
 
     private void requireNothingTaken(String as) {
-        assertThatThrownBy(() -> source.log(FIRST, (_, _, _) -> {
+        assertThatThrownBy(() -> source.fetchFrom(FIRST, (_, _, _) -> {
             throw new AssertionError("something was taken");
         })).as(as).isInstanceOf(IOException.class);
     }
@@ -477,7 +506,8 @@ class PeerTransferTests {
                 flipped[at] ^= 0x40;
                 return flipped;
             };
-            requireNothingTaken("byte " + at);
+            assertThatThrownBy(() -> source.fetch(LogId.UNKNOWN, ALL, LogPart.BYTES_MAX)).as("byte %s", at)
+                    .isInstanceOf(IOException.class);
         }
     }
 
@@ -505,11 +535,24 @@ class PeerTransferTests {
         assertThatThrownBy(() -> take(FIRST)).isInstanceOf(IOException.class).hasMessageContaining("400");
     }
 
+    /** A learner of version 0.7.0 catches up by this call, and reads these frames. */
     @Test
-    void aFrameOfAnotherInstanceOrLengthIsRefused() throws IOException {
-        ByteArrayOutputStream frames = new ByteArrayOutputStream();
-        LogFrames.write(7, batch(7, 10), new DataOutputStream(frames));
-        assertThatThrownBy(() -> LogFrames.read(8, new DataInputStream(new ByteArrayInputStream(frames.toByteArray()))))
-                .isInstanceOf(IOException.class).hasMessageContaining("instance 8 was due");
+    void anOlderLearnerGetsFramesUpToAHoleAndThenTheReason() throws IOException {
+        store.damage = new StoreDamage(FIRST + 2, FIRST + 2, "a bit flipped");
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        PeerExchange exchange = mock();
+        when(exchange.body()).thenReturn(body);
+        ByteBuffer frames = ByteBuffer.allocate(2 * 320);
+        for (long instance = FIRST; instance < FIRST + 2; instance++) {
+            Bytes batch = batch(instance, 300);
+            frames.putLong(instance).putLong(batch.checksum() ^ instance << 40).putInt(300).put(batch.toByteArray());
+        }
+
+        peerServer.log(FIRST, exchange);
+
+        assertThat(body.toByteArray()).isEqualTo(frames.array());
+        Map.of(FIRST + 2, 503, FIRST - 1, 410)
+                .forEach((from, status) -> assertThatThrownBy(() -> peerServer.log(from, exchange))
+                        .isInstanceOfSatisfying(ProblemException.class, e -> assertThat(e.status()).isEqualTo(status)));
     }
 }
