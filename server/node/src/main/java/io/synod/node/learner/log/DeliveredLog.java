@@ -223,6 +223,14 @@ public final class DeliveredLog {
     }
 
     /**
+     * Drops from memory the instances that retention has cut. No erasure rewrites them, and a learner that takes its
+     * beginning back would serve them again (rule E3). Only the loop's thread calls it.
+     */
+    public void dropCutFromMemory() {
+        window.dropBefore(Math.min(first(), store.stored() + 1));
+    }
+
+    /**
      * Continues after a peer's snapshot and drops all earlier instances. Only the loop's thread calls it.
      *
      * @param lastErasure the log's last instance with an erasure; 0 if there is none
@@ -283,12 +291,7 @@ public final class DeliveredLog {
      * the learner takes its beginning back.
      */
     public long first() {
-        return Math.max(floor(), Math.min(store.first(), window.first()));
-    }
-
-    /** Returns the first instance that the store keeps. Memory may have earlier ones, until it needs their room. */
-    public long firstKept() {
-        return Math.max(floor(), store.first());
+        return Math.max(floor(), store.isInMemory() ? window.first() : store.first());
     }
 
     private long floor() {
@@ -401,7 +404,7 @@ public final class DeliveredLog {
      * @throws ProblemException if the store cannot open a file for now
      */
     public @Nullable Delivered unmasked(long instance) {
-        if (instance > last || instance < floor()) {
+        if (instance > last || instance < first()) {
             return null;
         }
         RecordWindow newest = window;

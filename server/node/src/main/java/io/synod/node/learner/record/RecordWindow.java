@@ -169,6 +169,21 @@ public final class RecordWindow {
         busy.set(false);
     }
 
+    /**
+     * Drops the instances before one, which the store no longer needs. Only the thread that appends may call this.
+     *
+     * @param instance at most the instance after the last
+     */
+    public void dropBefore(long instance) {
+        if (instance > first && busy.compareAndSet(false, true)) {
+            retainedBytes = endOffset - offsetOf(instance) + (last + 1 - instance) * Long.BYTES;
+            first = instance;
+            keepFrom(instance);
+            decoded = new DecodedInstances();
+            busy.set(false);
+        }
+    }
+
     /** Returns how many bytes the records from an instance on take with their offsets, once a record is appended. */
     private long bytesWith(int length, long from) {
         return endOffset + length - offsetOf(from) + (last + 2 - from) * Long.BYTES;

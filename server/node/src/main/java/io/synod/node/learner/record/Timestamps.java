@@ -22,6 +22,12 @@ public final class Timestamps {
         return search(instance, 1, reader);
     }
 
+    /** As {@link #from}, but no value up to the instance is younger than the result also at the end of a quiet log. */
+    public static long bounding(long instance, LongFunction<@Nullable Delivered> reader) {
+        long later = from(instance, reader);
+        return later != LogEntry.Timestamp.NONE ? later : upTo(instance, reader);
+    }
+
     /** Searches from an instance back. */
     public static long upTo(long instance, LongFunction<@Nullable Delivered> reader) {
         return search(instance, -1, reader);

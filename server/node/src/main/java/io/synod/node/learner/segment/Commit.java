@@ -62,6 +62,7 @@ final class Commit {
             case LogChange.Appended appended -> append(appended);
             case LogChange.SnapshotTaken(var snapshot, var mark) -> add(snapshot, mark);
             case LogChange.SnapshotDropped(long instance) -> dropSnapshots(instance, instance);
+            case LogChange.Marked(long instance, Mark mark) -> draft().marks.put(instance, mark);
             case LogChange.Cut(long through) -> cut(through);
             case LogChange.Replaced(var snapshot, var mark) -> {
                 syncRecords();

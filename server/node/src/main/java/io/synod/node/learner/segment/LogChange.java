@@ -24,6 +24,7 @@ public sealed interface LogChange {
             }
             case Truncated truncated -> snapshots.tailSet(truncated.last(), false).clear();
             case Appended unused -> {}
+            case Marked unused -> {}
             case Cut unused -> {}
             case Prepended unused -> {}
             case ErasureBegun unused -> {}
@@ -51,6 +52,9 @@ public sealed interface LogChange {
 
     /** A snapshot is dropped, and its mark stays. */
     record SnapshotDropped(long instance) implements LogChange {}
+
+    /** The log can be cut after an instance that has no snapshot. */
+    record Marked(long instance, Mark mark) implements LogChange {}
 
     /** The log is dropped up to a mark, and the mark stays. */
     record Cut(long through) implements LogChange {}

@@ -64,7 +64,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
 
-    /** A review of retention may have to wait for the checkpoints of objects, and is repeated this often. */
+    /** A cut may have to wait, as for the checkpoints of objects, and is tried again this often. */
     private static final int REVIEWS_MAX = 60;
 
     private final Path path;
@@ -217,8 +217,8 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     /** The instance may still await its commit. */
-    private long timestampFrom(long instance) {
-        return Timestamps.from(instance, next -> next > records.stored() ? records.read(next) : loadedOrNull(next));
+    private @Nullable Delivered handedOrNull(long instance) {
+        return instance > records.stored() ? records.read(instance) : loadedOrNull(instance);
     }
 
     private Bytes replayed(long instance) {
@@ -361,7 +361,6 @@ public final class DurableLearnerStore implements LearnerStore {
             }
             begunNanos = scheduler.nanoTime();
             commit();
-            commitNanos.accept(scheduler.nanoTime() - begunNanos);
         }
     }
 
@@ -400,11 +399,11 @@ public final class DurableLearnerStore implements LearnerStore {
         try {
             int reviews = isReviewDue() ? reviewsLeft.getAndSet(0) : 0;
             CommitGroup group = CommitGroup.form(handed, GROUP_BYTES_MAX, range, retention, reviews > 0,
-                    Objects.requireNonNull(reports)::allowCut, clock, this::timestampFrom);
+                    Objects.requireNonNull(reports)::allowCut, clock, this::handedOrNull);
             extent = range.extent();
-            if (reviews > 0 && range.wantedCut(clock.logMillis(), this::timestampFrom) >= range.first()) {
+            if (group.leavesCut()) {
                 reviewedNanos = scheduler.nanoTime();
-                reviewsLeft.accumulateAndGet(reviews - 1, Math::max);
+                reviewsLeft.accumulateAndGet(reviews > 0 ? reviews - 1 : REVIEWS_MAX, Math::max);
             }
             if (group.changes().isEmpty()) {
                 return;
@@ -412,7 +411,9 @@ public final class DurableLearnerStore implements LearnerStore {
             handedBytes.addAndGet(-group.handedBytes());
             // Readers learn the new first instance before the commit drops the older instances.
             records.first(range.first());
+            long begunNanos = scheduler.nanoTime();
             Objects.requireNonNull(table).commit(group.changes());
+            commitNanos.accept(scheduler.nanoTime() - begunNanos);
             records.committed(group.changes(), range.last());
             CompletableFuture<Boolean> made = nextCommit;
             nextCommit = new CompletableFuture<>();

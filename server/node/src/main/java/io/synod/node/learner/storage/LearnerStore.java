@@ -85,6 +85,11 @@ public interface LearnerStore extends AutoCloseable {
      */
     void purge(long through) throws IOException, InterruptedException;
 
+    /** Returns whether the store keeps no instances, so that those in memory are the whole log. */
+    default boolean isInMemory() {
+        return false;
+    }
+
     /** Returns the first kept instance, or the instance after {@link #stored} if none is kept. */
     long first();
 

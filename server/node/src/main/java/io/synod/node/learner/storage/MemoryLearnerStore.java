@@ -108,6 +108,11 @@ public final class MemoryLearnerStore implements LearnerStore {
     public void purge(long through) {}
 
     @Override
+    public boolean isInMemory() {
+        return true;
+    }
+
+    @Override
     public long first() {
         return stored + 1;
     }

@@ -8,9 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,13 @@ public final class RetainedLog {
         /** Deletes the log up to and including an instance. */
         record Log(long through) implements Drop {}
     }
+
+    /**
+     * What retention needs to know of an instance.
+     *
+     * @param millis its timestamp, or {@link LogEntry.Timestamp#NONE}
+     */
+    public record Dated(long millis, int recordBytes) {}
 
     private final NavigableMap<Long, Mark> marks;
     private final NavigableMap<Long, Integer> snapshots;
@@ -208,6 +217,40 @@ public final class RetainedLog {
             }
             date(cut, proven);
         }
+    }
+
+    /**
+     * Adds a mark behind the oldest instances if they are well beyond the limit of age, and no mark lets them go. That
+     * happens if the limit is younger than those instances, so that they share their snapshot with much later ones.
+     *
+     * @param reader gives a kept instance, or null if it cannot be read
+     * @return the new mark with its instance; null for none
+     */
+    public Map.@Nullable Entry<Long, Mark> markOverdue(long logMillis, LongFunction<@Nullable Dated> reader) {
+        long ageMillis = retention.ageMillisMax();
+        Mark start = marks.firstEntry().getValue();
+        long end = Math.min(base(), Objects.requireNonNullElse(marks.higherKey(first - 1), 0L));
+        Map.Entry<Long, Mark> found = null;
+        long passedBytes = 0;
+        for (long instance = first; instance <= end && ageMillis < Long.MAX_VALUE; instance++) {
+            Dated dated = reader.apply(instance);
+            long overdueMillis = dated == null ? 0 : logMillis - dated.millis - ageMillis;
+            if (dated == null || dated.millis != LogEntry.Timestamp.NONE
+                    && overdueMillis <= (found == null ? 2 * Aging.spanMillis(ageMillis) : 0)) {
+                break;
+            }
+            passedBytes += dated.recordBytes;
+            if (dated.millis != LogEntry.Timestamp.NONE) {
+                Mark known = marks.get(instance);
+                found = Map.entry(instance,
+                        new Mark(dated.millis, known == null ? start.bytes() + passedBytes : known.bytes()));
+            }
+        }
+        if (found != null) {
+            shown = null;
+            marks.put(found.getKey(), found.getValue());
+        }
+        return found;
     }
 
     /**

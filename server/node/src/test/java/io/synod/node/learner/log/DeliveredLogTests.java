@@ -307,7 +307,7 @@ class DeliveredLogTests {
         order.verify(store).append(any(), any());
         order.verify(store).beginErasure(5, Bytes.EMPTY);
         order.verify(store).restore(snapshot);
-        assertThat(log.firstKept()).isEqualTo(6);
+        assertThat(log.first()).isEqualTo(6);
     }
 
     private static Delivered erasureAt(long instance) {

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.node.policy.retention.RetainedLog.Drop;
 import io.synod.retention.Retention;
 import io.synod.retention.Retention.Mark;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 class RetainedLogTests {
@@ -45,6 +47,18 @@ class RetainedLogTests {
         assertThat(filled(byAge, 50).wantedCut(NONE, at -> at)).as("a log without a time").isZero();
         assertThat(filled(new Retention(25, ANY, 35), 50).wantedCut(1_050, _ -> NONE)).as("another limit")
                 .isEqualTo(30);
+    }
+
+    @Test
+    void k14OverdueInstancesGoAlthoughTheyShareTheirSnapshotWithYoungOnes() {
+        RetainedLog log = filled(new Retention(ANY, ANY, 8_000), 10);
+        LongFunction<RetainedLog.Dated> aSecondEach = at -> new RetainedLog.Dated(at == 3 ? NONE : 1_000 * at, 100);
+
+        assertThat(log.markOverdue(11_000, aSecondEach)).as("within two spans of the limit").isNull();
+        assertThat(log.markOverdue(12_000, at -> null)).as("a hole").isNull();
+        assertThat(log.markOverdue(12_000, aSecondEach)).isEqualTo(Map.entry(2L, new Mark(2_000, 200)));
+        assertThat(log.cut(2)).containsExactly(new Drop.Log(2));
+        assertThat(log.markOverdue(99_000, aSecondEach)).isEqualTo(Map.entry(10L, new Mark(10_000, 1_000)));
     }
 
     @Test
