@@ -24,6 +24,17 @@ public interface ScheduledThread {
      */
     boolean join(Duration timeout);
 
+    /** As {@link #join}, but an interrupt does not end the wait. */
+    default boolean joinDespiteInterrupt(Duration timeout) {
+        return Threads.awaitDespiteInterrupt(timeout, nanos -> {
+            boolean hasEnded = join(Duration.ofNanos(nanos));
+            if (!hasEnded && Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            return hasEnded;
+        });
+    }
+
     /** Waits as long as {@link Threads#awaitEnd} does for a thread that was told to end. */
     default void awaitEnd() {
         var unused = join(Duration.ofMillis(Threads.END_MILLIS_MAX));

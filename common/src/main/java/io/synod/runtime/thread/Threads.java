@@ -1,5 +1,6 @@
 package io.synod.runtime.thread;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -35,6 +36,33 @@ public final class Threads {
             return action.get();
         } finally {
             if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** A wait with a limit. */
+    @FunctionalInterface
+    public interface Wait {
+
+        /** Returns false if the time has passed first. */
+        boolean succeedsWithin(long nanos) throws InterruptedException;
+    }
+
+    /** Goes on with a wait after each interrupt, up to a limit, and restores the interrupt flag afterwards. */
+    public static boolean awaitDespiteInterrupt(Duration max, Wait wait) {
+        long endNanos = Scheduler.SYSTEM.nanoTime() + max.toNanos();
+        boolean wasInterrupted = false;
+        try {
+            for (long nanos = max.toNanos();; nanos = endNanos - Scheduler.SYSTEM.nanoTime()) {
+                try {
+                    return wait.succeedsWithin(nanos);
+                } catch (InterruptedException e) {
+                    wasInterrupted = true;
+                }
+            }
+        } finally {
+            if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
         }

@@ -1,5 +1,6 @@
 package io.synod.internal.append;
 
+import io.synod.runtime.thread.Threads;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -29,7 +30,8 @@ public final class Drain implements AutoCloseable {
     @Override
     public void close() {
         long failedBefore = failed();
-        boolean hasEnded = await();
+        // An executor's shutdownNow() may interrupt a thread that is closing already, which must not cost its appends.
+        boolean hasEnded = Threads.awaitDespiteInterrupt(TIME_MAX, appender::awaitOutcomes);
         long failed = failed() - failedBefore;
         boolean isShuttingDown = !removeHook();
         if ((hasEnded && failed == 0) || hasWarned.getAndSet(true)) {
@@ -47,25 +49,6 @@ public final class Drain implements AutoCloseable {
 
     private long failed() {
         return appender.refused() + appender.unknown();
-    }
-
-    /** An executor's shutdownNow() may interrupt a thread that is closing already, which must not cost its appends. */
-    private boolean await() {
-        long endNanos = System.nanoTime() + TIME_MAX.toNanos();
-        boolean wasInterrupted = false;
-        try {
-            while (true) {
-                try {
-                    return appender.awaitOutcomes(endNanos - System.nanoTime());
-                } catch (InterruptedException e) {
-                    wasInterrupted = true;
-                }
-            }
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 
     /** Returns false if the JVM is shutting down. */

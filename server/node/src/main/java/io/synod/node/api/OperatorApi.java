@@ -191,7 +191,7 @@ public final class OperatorApi {
                             + " (not-delivered), or its store is damaged (damaged)",
                     "this learner keeps its log in memory (paxos.learner.storage)", NO_STORE, STOPPED, NOT_DELIVERED,
                     DAMAGED)
-            .handledBy(served -> new BackupHandlers(served.learner().backups())::takeOrDrop);
+            .handledBy(served -> new BackupHandlers(served.learner())::takeOrDrop);
 
     public static final Call BACKUP_FILE = new Call("GET", "/actuator/backup/{path...}", "fetchBackupFile",
             "Fetch a file of a copy")
@@ -212,7 +212,7 @@ public final class OperatorApi {
                     DAMAGED)
             .problem(416, "The range begins after the last byte, as when a finished download is resumed",
                     "the range begins after the last byte; the file has 232 bytes", BAD_REQUEST)
-            .handledBy(served -> new BackupHandlers(served.learner().backups())::file);
+            .handledBy(served -> new BackupHandlers(served.learner())::file);
 
     /** The steps of a recovery or restore are safe only in their order at all nodes, which the command line keeps. */
     public static final Call CONTINUE = new Call("POST", "/actuator/continue", "continueLog",

@@ -1,5 +1,6 @@
 package io.synod.node.learner;
 
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.node.learner.call.Consumers;
 import io.synod.node.learner.index.StreamIndex;

@@ -1,5 +1,6 @@
 package io.synod.node.learner;
 
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
@@ -150,7 +151,10 @@ final class Eraser implements AutoCloseable {
         store.purge(last);
         record.save();
         long finished = unfinished.lastUpTo(last);
-        walk.onLoop(() -> unfinished.finish(last));
+        walk.onLoop(() -> {
+            log.dropCutFromMemory();
+            unfinished.finish(last);
+        });
         logger.info("The erasures up to instance {} are carried out here; {} instances were rewritten", finished,
                 rewritten);
         return finished;

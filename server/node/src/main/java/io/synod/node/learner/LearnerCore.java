@@ -1,5 +1,7 @@
 package io.synod.node.learner;
 
+import io.synod.node.learner.call.OwnAppends;
+import io.synod.node.learner.call.Relays;
 import io.synod.learner.Learner;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.node.learner.index.IndexEngine;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param sources must be bound before the log is read
  */
 record LearnerCore(LearnerHost host, Learner role, DeliveredLog log, BoundSources sources, PeerCalls peers,
-        Repairer repairer, Maintenance maintenance, Scheduler scheduler) {
+        Relays relays, OwnAppends appends, Repairer repairer, Maintenance maintenance, Scheduler scheduler) {
 
     static LearnerCore open(LearnerHost host, Learner role, LearnerStorage storage) {
         LearnerServiceSettings settings = storage.configuration();
@@ -53,7 +55,9 @@ record LearnerCore(LearnerHost host, Learner role, DeliveredLog log, BoundSource
         PeerCalls peers = new PeerCalls(host.peers(), host.calls(),
                 new PeerSeals(host.keys(), settings.clusterId(), platform.random()),
                 new PeerMembership(host.memberships(), host.levels()), scheduler);
-        return new LearnerCore(host, role, log, sources, peers,
+        Relays relays = new Relays(role.relay(), host.loop(), scheduler);
+        return new LearnerCore(host, role, log, sources, peers, relays,
+                new OwnAppends(relays, role.relay(), host.loop(), platform.random(), scheduler),
                 new Repairer(host.isAlone() ? () -> PeerAddresses.NONE : host.peers(), scheduler),
                 new Maintenance(scheduler), scheduler);
     }
@@ -76,6 +80,11 @@ record LearnerCore(LearnerHost host, Learner role, DeliveredLog log, BoundSource
 
     Loop loop() {
         return host.loop();
+    }
+
+    /** Asks the learner for a snapshot, and does not wait. If the loop has no room now, the caller must ask again. */
+    void takeSnapshot() {
+        var unused = loop().execute(role::takeSnapshot);
     }
 
     /** Makes the object that compares what this learner holds with what its peers hold. */

@@ -1,5 +1,7 @@
 package io.synod.node.learner;
 
+import io.synod.node.policy.repair.RepairSchedule.Subject;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.answer.HistoryStatus;
 import io.synod.answer.ProblemType;
 import io.synod.node.learner.call.Backups;

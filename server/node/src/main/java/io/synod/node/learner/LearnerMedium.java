@@ -1,5 +1,6 @@
 package io.synod.node.learner;
 
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.answer.HistoryStatus;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.call.KeyLookup;

@@ -1,5 +1,9 @@
 package io.synod.node.learner;
 
+import io.synod.node.policy.repair.RepairSchedule.Subject;
+import io.synod.node.learner.checkpoint.Checkpoints;
+import io.synod.node.policy.retention.CutDelay;
+import io.synod.node.learner.call.AgeKeeper;
 import static io.synod.cluster.property.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 
 import io.synod.answer.HistoryStatus;
@@ -66,6 +70,7 @@ final class LearnerOnDisk implements LearnerMedium {
     private final RepairCalls repairCalls;
     private final Backups backups;
     private final RetentionCalls retentionCalls;
+    private final AgeKeeper ages;
     private final DiskWatch diskWatch;
 
     /**
@@ -110,6 +115,7 @@ final class LearnerOnDisk implements LearnerMedium {
                         scrubber, fetcher, core.repairer(), scheduler),
                 scheduler);
         this.retentionCalls = new RetentionCalls(retention, core.loop(), log, scheduler, host::hasRetentionInLog);
+        this.ages = new AgeKeeper(retention, store, core.appends(), core::takeSnapshot, scheduler);
         this.diskWatch = watchDisk();
         attachStore();
     }
@@ -138,10 +144,7 @@ final class LearnerOnDisk implements LearnerMedium {
     private LearnerRepairs repairWith(Scrubber scrubber) throws IOException {
         DurableLearnerStore store = storage.store();
         DeliveredLog log = core.log();
-        core.repairer().add(new DamageCheck(store.healing(), core.maintenance(), () -> {
-            // If the loop has no room now, the next attempt asks again.
-            var unused = core.loop().execute(core.role()::takeSnapshot);
-        }));
+        core.repairer().add(new DamageCheck(store.healing(), core.maintenance(), core::takeSnapshot));
         Healer healer = new Healer(store.healing(), core.maintenance(), new PartEraser(walk, log, erasureRecord, store),
                 log, index, holdings, core.role().storing(), this::mayGrow, core.scheduler());
         MissingInstances instances = new MissingInstances(store.healing(), storage.copies(), healer, log, core.loop(),
@@ -172,9 +175,10 @@ final class LearnerOnDisk implements LearnerMedium {
     private void attachStore() {
         ObjectKeeper objects = new ObjectKeeper(storage.platform().machines().objectKeeping(), core.log(),
                 storage.store(), checkpoints, fetcher, storage.configuration().tailBytesMax(), core.maintenance());
+        CutDelay delay = new CutDelay();
         // The objects are asked last, because checkpoints may come while the origins are stored.
         storage.store().attach(new LearnerStoreReports(core.role(), core.loop(), checkpoints,
-                wanted -> objects.allowCut(origins.allowCut(wanted)), repairs, storage.platform().random()));
+                wanted -> objects.allowCut(origins.allowCut(delay.allowCut(wanted, core.scheduler().nanoTime()))), repairs, storage.platform().random()));
     }
 
     @Override
@@ -277,6 +281,7 @@ final class LearnerOnDisk implements LearnerMedium {
         diskWatch.start();
         origins.start(() -> core.repairer().hurry(Subject.ORIGINS));
         retention.start();
+        ages.start();
     }
 
     @Override
@@ -284,6 +289,7 @@ final class LearnerOnDisk implements LearnerMedium {
         if (fetcher != null) {
             fetcher.stop();
         }
+        ages.stop();
         retention.stop();
         diskWatch.close();
     }

@@ -1,5 +1,6 @@
 package io.synod.node.learner;
 
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.Learner;
 import io.synod.learner.setup.StoreDamage;

@@ -45,13 +45,12 @@ public record ServedCalls(ReadIndexes readIndexes, Relays relays, KeyLookup keys
         Loop loop = core.loop();
         FailureMessages messages = new FailureMessages(log, core.repairer()::wake);
         ReadIndexes reads = new ReadIndexes(role, loop, log, scheduler);
-        Relays relays = new Relays(role.relay(), loop, scheduler);
         Consumers consumers = new Consumers(role, loop, log, medium.index(), medium::limits,
                 new ClaimNumbers(random, host.isAlone()), scheduler);
         QuietRenewals renewals = new QuietRenewals(settings.id(), consumers, host.memberships(), scheduler);
-        OwnAppends appends = new OwnAppends(relays, role.relay(), loop, random, scheduler);
+        OwnAppends appends = core.appends();
         LeaseCall leaseCall = new LeaseCall(peers);
-        return new ServedCalls(reads, relays, medium.openKeys(reads), consumers,
+        return new ServedCalls(reads, core.relays(), medium.openKeys(reads), consumers,
                 new ConsumerCalls(consumers, appends, renewals, reads, scheduler), renewals, leaseCall,
                 new LeaseSender(leaseCall), messages, new LogSummaries(consumers, messages, store, medium::shownLimits),
                 new Trims(loop, role, scheduler, () -> host.newest().layout().learners(), settings.excludeAfter()),

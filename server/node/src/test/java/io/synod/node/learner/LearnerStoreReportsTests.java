@@ -1,5 +1,6 @@
 package io.synod.node.learner;
 
+import io.synod.node.learner.checkpoint.Checkpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;

@@ -6,7 +6,7 @@ import io.synod.checkpoint.CheckpointFiles;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.state.BufferedValues;
-import io.synod.node.learner.Checkpoints;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.LearnerPart;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;

@@ -116,7 +116,7 @@ class RareSituationsTests {
         decide(run, 80);
         long first = disk(run, 1).table().first();
         assertThat(first).isGreaterThan(10);
-        assertThat(service(run, 1).log().first()).as("the first instance in memory").isOne();
+        assertThat(service(run, 1).log().firstInMemory()).as("the first instance in memory").isOne();
 
         upload(run, "seats", 5);
         run.run(8 * SECOND);

@@ -1,5 +1,6 @@
 package io.synod.node.acceptor.storage;
 
+import io.synod.runtime.thread.Threads;
 import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.file.StoreFiles;
@@ -47,11 +48,6 @@ import org.jspecify.annotations.Nullable;
 public final class DurableAcceptorStore implements AcceptorStore {
 
     private record Group(long number, List<Write> writes) {}
-
-    @FunctionalInterface
-    private interface Wait {
-        boolean succeedsWithin(long nanos) throws InterruptedException;
-    }
 
     private static final Logger log = Logger.of(DurableAcceptorStore.class);
     /** This group ends the store's thread. Real commits are numbered from 1. */
@@ -317,21 +313,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
     }
 
     /** An interrupt does not end the wait, because the directory would stay locked. */
-    private static boolean awaitForClosing(Wait wait) {
-        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS_MAX);
-        boolean wasInterrupted = false;
-        try {
-            while (true) {
-                try {
-                    return wait.succeedsWithin(endNanos - System.nanoTime());
-                } catch (InterruptedException e) {
-                    wasInterrupted = true;
-                }
-            }
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
+    private static boolean awaitForClosing(Threads.Wait wait) {
+        return Threads.awaitDespiteInterrupt(Duration.ofSeconds(CLOSE_SECONDS_MAX), wait);
     }
 }

@@ -5,7 +5,7 @@ import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.logging.Logger;
-import io.synod.node.learner.Checkpoints;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.checkpoint.CheckpointRefusedException;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.DeliveredLog;

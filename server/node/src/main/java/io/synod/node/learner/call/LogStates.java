@@ -3,7 +3,7 @@ package io.synod.node.learner.call;
 import io.synod.learner.Learner;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.ObjectHistory;
-import io.synod.node.learner.Checkpoints;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.storage.LearnerStore;

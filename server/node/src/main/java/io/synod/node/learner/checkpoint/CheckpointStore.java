@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe.
  */
-public final class CheckpointStore {
+public final class CheckpointStore implements Checkpoints {
 
     /** The name of the checkpoints' directory in a learner's data directory. */
     public static final String DIRECTORY = BackupLayout.CHECKPOINTS;
@@ -149,6 +149,11 @@ public final class CheckpointStore {
         }
     }
 
+    @Override
+    public CheckpointStore requireStore() {
+        return this;
+    }
+
     /**
      * Returns whether new checkpoints of a name hold the log's state (rule O7). That state may have a million times the
      * size of an object, but the lower protocol levels need it in every checkpoint.
@@ -157,12 +162,12 @@ public final class CheckpointStore {
         return level.getAsInt() < Levels.BARE_CHECKPOINTS || !ObjectLayout.isCheckpointOfObject(name);
     }
 
-    /** Returns whether a checkpoint has the log's state, and will keep it. */
+    @Override
     public boolean hasState(Checkpoint checkpoint) {
         return needsState(checkpoint.name()) && withState.contains(checkpoint) && !lostLists.contains(checkpoint);
     }
 
-    /** Returns whether a checkpoint was stored without the log's state, or has dropped it. */
+    @Override
     public boolean isBare(Checkpoint checkpoint) {
         return !withState.contains(checkpoint) && !lostLists.contains(checkpoint);
     }
@@ -184,11 +189,7 @@ public final class CheckpointStore {
                 : LearnerSnapshot.bare(state.instance(), state.logId());
     }
 
-    /**
-     * Erases waiting values in the checkpoints that were stored with them. Only one thread at a time may call this.
-     *
-     * @throws IOException if a checkpoint cannot be rewritten
-     */
+    @Override
     public void eraseBuffered() throws IOException {
         List<Checkpoint> stored = stored().toList();
         withoutValues.retainAll(Set.copyOf(stored));
@@ -408,6 +409,7 @@ public final class CheckpointStore {
         }
     }
 
+    @Override
     public List<CheckpointDeletion> deletions() {
         return notes.deletions();
     }
@@ -436,22 +438,17 @@ public final class CheckpointStore {
         return catalog.all(logId.get(), name).stream().map(Entry::contents);
     }
 
-    /** The checkpoints of all names, the oldest first. */
+    @Override
     public List<Checkpoint> all() {
         return catalog.all(logId.get()).stream().map(Entry::contents).toList();
     }
 
-    /** Returns the checkpoints of a name, the oldest first. The empty name selects the checkpoints without a name. */
+    @Override
     public List<Checkpoint> all(String name) {
         return of(name).toList();
     }
 
-    /** The newest checkpoint of a name; null if there is none. */
-    public @Nullable Checkpoint newest(String name) {
-        return of(name).reduce((earlier, later) -> later).orElse(null);
-    }
-
-    /** The newest checkpoint of each name, the oldest first. */
+    @Override
     public List<Checkpoint> newestOfEach() {
         return catalog.newestOfEach(logId.get()).stream().map(Entry::contents).toList();
     }
@@ -469,24 +466,12 @@ public final class CheckpointStore {
         }
     }
 
-    /** The newest checkpoint of any name at or below an instance that {@link #hasState}; null if there is none. */
-    public @Nullable Checkpoint atOrBelow(long instance) {
-        return all().stream().filter(checkpoint -> checkpoint.instance() <= instance && hasState(checkpoint))
-                .reduce((earlier, later) -> later)
-                .orElse(null);
-    }
-
-    /** The checkpoint of a name at an instance; null if there is none. */
+    @Override
     public @Nullable Checkpoint at(String name, long instance) {
         return of(name).filter(checkpoint -> checkpoint.instance() == instance).findFirst().orElse(null);
     }
 
-    /**
-     * Writes the application's bytes of a checkpoint. The last bytes are written only after the checksum has matched.
-     *
-     * @throws NoSuchFileException if the checkpoint no longer exists
-     * @throws IOException if the checkpoint cannot be read, or is damaged
-     */
+    @Override
     public void writeTo(Checkpoint checkpoint, OutputStream target) throws IOException {
         try {
             CheckpointFiles.writeTo(file(checkpoint.name(), checkpoint.instance()), checkpoint, target);
@@ -496,12 +481,7 @@ public final class CheckpointStore {
         }
     }
 
-    /**
-     * Returns the log's state at a checkpoint, which may be {@linkplain LearnerSnapshot#isBare bare}.
-     *
-     * @throws NoSuchFileException if the checkpoint no longer exists
-     * @throws IOException if the checkpoint cannot be read, or is damaged
-     */
+    @Override
     public LearnerSnapshot state(Checkpoint checkpoint) throws IOException {
         try {
             return CheckpointFiles.head(file(checkpoint.name(), checkpoint.instance())).state();

@@ -1,5 +1,7 @@
 package io.synod.node.learner.repair;
 
+import java.util.HashSet;
+import java.util.Set;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.logging.Logger;
 import io.synod.node.policy.repair.MaintenanceQueue;
@@ -34,6 +36,9 @@ public final class Maintenance implements AutoCloseable {
 
     private static final Logger logger = Logger.of(Maintenance.class);
 
+    /** Only a disk that does not answer keeps a job for so long. */
+    private static final Duration CLOSE_MAX = Duration.ofSeconds(10);
+
     private final Scheduler scheduler;
     @GuardedBy("this")
     private final MaintenanceQueue<Job> queue = new MaintenanceQueue<>();
@@ -42,6 +47,9 @@ public final class Maintenance implements AutoCloseable {
     private final Map<Job, CompletableFuture<Boolean>> requested = new LinkedHashMap<>();
     @GuardedBy("this")
     private final Map<Job, ScheduledThread> workers = new LinkedHashMap<>();
+    @GuardedBy("this")
+    private final Set<Job> resting = new HashSet<>();
+
     @GuardedBy("this")
     private boolean isClosed;
 
@@ -105,7 +113,7 @@ public final class Maintenance implements AutoCloseable {
                 }
                 ended.complete(true);
             }
-            if (rest.isPositive() && !isClosed()) {
+            if (rest.isPositive() && beginsRest(job)) {
                 scheduler.sleep(rest);
             }
         } catch (InterruptedException e) {
@@ -115,26 +123,41 @@ public final class Maintenance implements AutoCloseable {
         } finally {
             synchronized (this) {
                 workers.remove(job);
+                resting.remove(job);
                 begin(queue.onRested(job));
             }
         }
     }
 
-    /** Waits for the running jobs, so that no file is written after the node is closed. */
+    private synchronized boolean beginsRest(Job job) {
+        return !isClosed && resting.add(job);
+    }
+
+    /**
+     * Waits for the running jobs, also on an interrupted thread, so that no file is written after the node is closed.
+     * It gives up with a warning after ten seconds.
+     */
     @Override
     public void close() {
         Map<Job, ScheduledThread> running;
+        Set<Job> idle;
         synchronized (this) {
             isClosed = true;
             running = new LinkedHashMap<>(workers);
+            idle = Set.copyOf(resting);
             requested.values().forEach(never -> never.complete(false));
         }
         running.forEach((job, worker) -> {
             // The keepers end by themselves, and an interrupt would look like a failure of their files.
-            if (job.lane == Lane.STORE) {
+            if (job.lane == Lane.STORE || idle.contains(job)) {
                 worker.interrupt();
             }
         });
-        running.values().forEach(ScheduledThread::awaitEnd);
+        long endNanos = scheduler.nanoTime() + CLOSE_MAX.toNanos();
+        running.forEach((job, worker) -> {
+            if (!worker.joinDespiteInterrupt(Duration.ofNanos(Math.max(1, endNanos - scheduler.nanoTime())))) {
+                logger.warn("The node is closed while {} still waits for the disk", job.name);
+            }
+        });
     }
 }

@@ -123,7 +123,7 @@ public final class MissingCheckpoints {
         LogId own = log.hasFormerName() ? LogId.UNKNOWN : log.logId();
         PeerAddresses peers = calls.addresses().get();
         CheckpointHoldings holdings =
-                new CheckpointHoldings(own, number, log.firstKept(), newest, copies, store.lostNames());
+                new CheckpointHoldings(own, number, log.first(), newest, copies, store.lostNames());
         for (ExchangeEffect effect : exchange.step(holdings,
                 Need.named(peers.members()), Need.named(peers.removed()), calls.scheduler().nanoTime())) {
             switch (effect) {

@@ -97,7 +97,7 @@ public final class MissingInstances implements Need {
 
     private Map<String, Holding> offers() {
         Map<String, Holding> offers = new LinkedHashMap<>();
-        offers.put(OWN, Holding.inMemory(Math.max(log.firstInMemory(), log.firstKept()), log.last()));
+        offers.put(OWN, Holding.inMemory(Math.max(log.firstInMemory(), log.first()), log.last()));
         offers.putAll(holdings.answered());
         return offers;
     }
@@ -175,7 +175,7 @@ public final class MissingInstances implements Need {
     }
 
     private InstanceRanges had() {
-        return InstanceRanges.of(log.firstKept(), log.last()).minus(holdings.own().holes());
+        return InstanceRanges.of(log.first(), log.last()).minus(holdings.own().holes());
     }
 
     private List<LogEntry.Erasure> erasuresInRemnants(long after) {

@@ -559,7 +559,7 @@ public final class DurableLearnerStore implements LearnerStore {
         ended.complete(true);
         records.stopUpkeep();
         thread.unpark();
-        if (!thread.join(CLOSE_MAX)) {
+        if (!thread.joinDespiteInterrupt(CLOSE_MAX)) {
             // The disk does not answer, so the process ends without closing the files.
             return;
         }

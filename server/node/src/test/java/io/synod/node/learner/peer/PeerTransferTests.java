@@ -15,7 +15,7 @@ import io.synod.learner.setup.LearnerRecovery;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.learner.setup.SuspectLog;
 import io.synod.learner.state.LogState;
-import io.synod.node.learner.Checkpoints;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.record.LogPart;

@@ -2,7 +2,6 @@ package io.synod.node.learner.checkpoint;
 
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.LearnerSnapshot;
-import io.synod.node.learner.NoCheckpoints;
 import io.synod.node.problem.ProblemException;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -3,7 +3,6 @@ package io.synod.node.learner.checkpoint;
 import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.LearnerSnapshot;
-import io.synod.node.learner.Checkpoints;
 import io.synod.node.problem.ProblemException;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
