@@ -83,7 +83,7 @@ class OfferedCopyTests {
         calls.end("a");
         assertThat(identity).exists();
 
-        Files.write(store.resolve("another"), CONTENT);
+        Files.write(store.resolve("erasures"), CONTENT);
         assertThatThrownBy(() -> calls.begin("b", store.toString(), fingerprint, Long.MAX_VALUE))
                 .hasMessageContaining("has no room");
     }

@@ -120,6 +120,11 @@ public final class BlockFile implements AutoCloseable {
         });
     }
 
+    /** Shortens the file. A power cut may bring the former end back. */
+    public void truncate(long bytes) throws IOException {
+        uninterrupted(() -> channel.truncate(bytes).size());
+    }
+
     /** An interrupt may hide a failed sync, so the whole operation is repeated, and writes all its bytes anew. */
     private long uninterrupted(Operation operation) throws IOException {
         boolean wasInterrupted = Thread.interrupted();

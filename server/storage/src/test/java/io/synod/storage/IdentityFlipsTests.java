@@ -11,7 +11,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replica starts without a damaged acceptor's store, but not on one that seems to be foreign or of a later format. */
+/** A replica starts without a damaged acceptor's store, but not on one that seems foreign or of a later format. */
 class IdentityFlipsTests {
 
     private static final StoreIdentity OWN =

@@ -84,7 +84,7 @@ class SegmentMutantTests {
                 mutant("G3 deletes before the state", "LogFiles", "next.number = state.number + 1;",
                         "next.number = state.number + 1; for (Segment one : dropped) { delete(one.name()); }",
                         sweep(KILL, Scene.CUT)),
-                mutant("G4 writes one copy", "StateFiles", "second.write(blocks, 0);", "",
+                mutant("G4 writes one copy", "StateFiles", "overwrite(second, blocks);", "",
                         _ -> new LogDamageTests().eachFileIsMissing()),
                 mutant("G4 overwrites the only sound copy first", "StateFiles",
                         "if (file.equals(copies.getLast()))", "if (false)",
@@ -115,7 +115,7 @@ class SegmentMutantTests {
                         _ -> new LogStartTests().aLaterSegmentShowsThatABadRecordWasDurable()),
                 mutant("G6 calls a torn commit damage", "Commit", "!hasUnsyncedRecords,", "true,",
                         _ -> new LogStartTests().aTornCommitIsCutAlthoughItsEndIsSound()),
-                mutant("G6 trusts the cache for a segment", "LogStart", "isTorn || mayBeUnsynced", "isTorn",
+                mutant("G6 trusts the cache for a segment", "LogStart", "isTorn || mayBeUnsynced ||", "isTorn ||",
                         sweep(FAILED_SYNC, Scene.APPENDS)),
                 mutant("G6 trusts the cache for the state", "LogStart", "stateFiles.writeNewestAnew();", "",
                         _ -> new LogStartTests().aPowerCutAfterAFailedSyncOfAStateLeavesAState()));

@@ -183,7 +183,7 @@ public final class SubmittedAppends {
 
     void turned(Judgement judged) {
         Attempt attempt = byBytes.get(judged.submitted);
-        if (attempt == null && (movesOnlyTheMark(judged.append()) || isOfLearner.test(judged.append()))) {
+        if (attempt == null && (isEmpty(judged.append()) || movesOnlyTheMark(judged.append()) || isOfLearner.test(judged.append()))) {
             return;
         }
         if (attempt == null) {
@@ -202,6 +202,11 @@ public final class SubmittedAppends {
             values += attempt.append.values().size();
             takenKeys.add(attempt.key);
         }
+    }
+
+    /** A learner submits such an append to learn the log's time (rule K14). */
+    private static boolean isEmpty(AtomicAppend append) {
+        return append.values().isEmpty() && append.moves().isEmpty() && append.conditions().isEmpty();
     }
 
     private static boolean movesOnlyTheMark(AtomicAppend append) {

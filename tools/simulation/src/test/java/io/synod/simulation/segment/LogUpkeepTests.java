@@ -1,5 +1,6 @@
 package io.synod.simulation.segment;
 
+import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,9 +33,20 @@ public class LogUpkeepTests {
     private List<Long> instancesOfRemnants() throws IOException {
         List<Long> instances = new ArrayList<>();
         for (Path remnant : log.remnants) {
-            instances.addAll(ModelledLog.contentOf(remnant).records().keySet());
+            try (SegmentedCopy copy = SegmentedCopy.open(remnant)) {
+                LongStream.rangeClosed(copy.load().first(), copy.load().last())
+                        .filter(instance -> isReadable(copy, instance)).forEach(instances::add);
+            }
         }
         return instances;
+    }
+
+    private static boolean isReadable(SegmentedCopy copy, long instance) {
+        try {
+            return copy.read(instance).length > 0;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     @ParameterizedTest
@@ -81,7 +93,7 @@ public class LogUpkeepTests {
 
         log.open();
 
-        assertThat(log.table.read(2)).as("G2: an erased record").isEmpty();
+        assertThatThrownBy(() -> log.table.read(2), "G2: an erased record").hasMessageContaining("is damaged");
     }
 
     @Test

@@ -28,6 +28,9 @@ final class IndexedSelection implements Selection {
     /** A prefix with a value in two instances within so many bytes is found sooner in the log itself. */
     private static final long PROBE_BYTES = 32 << 10;
 
+    /** In larger batches, such a prefix must have at least one in so many bytes. */
+    private static final int COMMON_SHARE = 32;
+
     private final StreamIndex index;
     private final DeliveredLog log;
     private final StreamFilter filter;
@@ -107,6 +110,8 @@ final class IndexedSelection implements Selection {
     /** Spares each page of a replay the question, if the prefix fills much of the log. */
     private boolean isCommonAt(long instance) {
         long bytesInVain = 0;
+        long bytesOfHits = 0;
+        long wantedBytes = 0;
         int hits = 0;
         try {
             for (long next = instance; hits < 2 && bytesInVain < PROBE_BYTES
@@ -114,8 +119,12 @@ final class IndexedSelection implements Selection {
                 Delivered delivered = log.unmasked(next);
                 if (delivered == null) {
                     break;
-                } else if (hasMatch(delivered)) {
+                }
+                long matching = matchingBytes(delivered);
+                if (matching > 0) {
                     hits++;
+                    bytesOfHits += delivered.batch().length();
+                    wantedBytes += matching;
                 } else {
                     bytesInVain += delivered.batch().length();
                 }
@@ -123,18 +132,17 @@ final class IndexedSelection implements Selection {
         } catch (RecordDamagedException ignored) {
             // The index knows whether the damaged instance concerns this reader.
         }
-        return hits == 2;
+        return hits == 2 && bytesOfHits < Math.max(PROBE_BYTES, COMMON_SHARE * wantedBytes);
     }
 
-    private boolean hasMatch(Delivered delivered) {
+    private long matchingBytes(Delivered delivered) {
+        long bytes = 0;
         for (ValueRun run : delivered.runs()) {
             for (Bytes value : run.values()) {
-                if (filter.matches(LabeledValue.of(value))) {
-                    return true;
-                }
+                bytes += filter.matches(LabeledValue.of(value)) ? value.length() : 0;
             }
         }
-        return false;
+        return bytes;
     }
 
     @Override

@@ -404,11 +404,12 @@ public final class DeliveredLog {
      * @throws ProblemException if the store cannot open a file for now
      */
     public @Nullable Delivered unmasked(long instance) {
-        if (instance > last || instance < first()) {
+        if (instance > last || instance < floor()) {
             return null;
         }
         RecordWindow newest = window;
-        Delivered delivered = instance < newest.first() ? null : newest.read(instance);
+        // Memory may still have instances that retention has dropped (rule K14).
+        Delivered delivered = instance < Math.max(newest.first(), first()) ? null : newest.read(instance);
         delivered = delivered != null ? delivered : store.read(instance);
         // A reader at the log's end is about to wait anyway.
         if (delivered != null && instance < last) {

@@ -113,9 +113,9 @@ public record PeerSource(URI peer, PeerCalls peers) {
      */
     long fetchFrom(long from, LogConsumer consumer) throws IOException, InterruptedException {
         HeldLog held = held();
-        InstanceRanges sound = held.holding().sound();
+        InstanceRanges readable = held.holding().readable();
         // A holding names only what is stored, and the peer may have the instance in its memory all the same.
-        long last = sound.contains(from) ? sound.around(from).last() : from;
+        long last = readable.contains(from) ? readable.around(from).last() : from;
         long next = from;
         long count = FIRST_RANGE_INSTANCES;
         for (long bytes = 0; next <= last && bytes < TURN_BYTES;) {

@@ -1,5 +1,6 @@
 package io.synod.node.learner.record;
 
+import java.util.stream.LongStream;
 import io.synod.learner.output.Delivered;
 import io.synod.protocol.entry.LogEntry;
 import java.util.function.LongFunction;
@@ -22,10 +23,16 @@ public final class Timestamps {
         return search(instance, 1, reader);
     }
 
-    /** As {@link #from}, but no value up to the instance is younger than the result also at the end of a quiet log. */
-    public static long bounding(long instance, LongFunction<@Nullable Delivered> reader) {
+    /**
+     * As {@link #from}, but it searches back if neither values nor a timestamp follow, as at the end of a quiet log.
+     *
+     * @param last the last instance of the log
+     */
+    public static long bounding(long instance, long last, LongFunction<@Nullable Delivered> reader) {
         long later = from(instance, reader);
-        return later != LogEntry.Timestamp.NONE ? later : upTo(instance, reader);
+        boolean isQuiet = later == LogEntry.Timestamp.NONE && last - instance < UNTIMED_MAX && LongStream
+                .rangeClosed(instance, last).mapToObj(reader).allMatch(one -> one != null && one.runs().isEmpty());
+        return isQuiet ? upTo(instance, reader) : later;
     }
 
     /** Searches from an instance back. */

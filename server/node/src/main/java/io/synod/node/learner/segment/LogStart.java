@@ -72,7 +72,8 @@ final class LogStart {
         boolean mayGrow = FoundLog.mayGrow(newest, found.state());
         // The mark covers records, and only a state shows that a table was durable.
         boolean mayBeUnsynced = found.last() > found.marked() || mayGrow && scan.isFull();
-        if (isTorn || mayBeUnsynced) {
+        // A table that a damaged segment gets later would hide the damaged bytes from an erasure.
+        if (isTorn || mayBeUnsynced || !scan.isFull() && !scan.damage().isEmpty()) {
             new Rewrites(files).replace(newest, scan, Collections.emptyNavigableMap());
         } else if (mayGrow && last == found.last()) {
             files.resume(newest, scan.places(), scan.bytes());

@@ -127,7 +127,8 @@ record Rewrites(LogFiles files) {
         }
         // The damaged bytes may be the last copy of their instances, and a failed read may succeed later (rule K13).
         if (!scan.damage().isEmpty() && (!lost.isEmpty() || scan.hasFailedRead()) && StoreFiles.exists(old.path())) {
-            files.strays.keep(List.of(old.name()), files.state.identity, files.state.log);
+            files.strays.keep(List.of(old.name()), files.state.identity, files.state.log,
+ lost.isEmpty() ? 0 : lost.last());
         }
         StoreFiles.delete(old.path());
     }

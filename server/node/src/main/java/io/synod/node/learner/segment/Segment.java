@@ -54,6 +54,9 @@ final class Segment {
     /** Is set while the file grows, and after its table has proved unusable. */
     private volatile @Nullable Places places;
 
+    /** The damage that the last scan has found; empty for none. */
+    private volatile String damage = "";
+
     @GuardedBy("this")
     private boolean isRetired;
 
@@ -88,6 +91,10 @@ final class Segment {
     /** Reads as {@link LogReader#read} does. */
     byte[] read(long instance) throws IOException {
         Place place = placeOf(instance);
+        if (place == null && !damage.isEmpty()) {
+            // The file may still have the record's bytes, so it must be rewritten before an erasure is complete.
+            throw new IOException(damage);
+        }
         if (place == null) {
             return new byte[0];
         }
@@ -232,6 +239,7 @@ final class Segment {
     /** Opens and reads a file that no longer grows anew. Later reads use what the scan has found. */
     SegmentScan scan() throws IOException {
         SegmentScan scan = scanGrowing();
+        damage = scan.damage();
         places = scan.isFull() && scan.damage().isEmpty() || scan.isMissing() ? null : scan.places();
         return scan;
     }

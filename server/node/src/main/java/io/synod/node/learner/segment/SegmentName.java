@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record SegmentName(boolean isSnapshot, long first, long serial, LogId log) {
 
     private static final Pattern NAME =
-            Pattern.compile("0(\\d{18})-(0|[1-9]\\d{0,17})-([0-9a-f]{16})\\.(segment|snapshot)");
+            Pattern.compile("0(\\d{18})-([1-9]\\d{0,17})-([0-9a-f]{16})\\.(segment|snapshot)");
 
     /** Returns null for the name of any other file. */
     static @Nullable SegmentName of(Path file) {

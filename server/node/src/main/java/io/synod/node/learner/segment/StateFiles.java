@@ -122,8 +122,17 @@ final class StateFiles {
     void write(StoreState state) throws IOException {
         ByteBuffer blocks = blocksOf(state);
         try (BlockFile first = open(copies.getFirst()); BlockFile second = open(copies.getLast())) {
-            first.write(blocks, 0);
-            second.write(blocks, 0);
+            overwrite(first, blocks);
+            overwrite(second, blocks);
+        }
+    }
+
+    /** The end of a longer state may have the note of an erasure, with values that are erased now (rule E3). */
+    private static void overwrite(BlockFile file, ByteBuffer blocks) throws IOException {
+        int bytes = Math.toIntExact(file.size());
+        file.write(bytes > blocks.limit() ? ByteBuffer.wrap(Arrays.copyOf(blocks.array(), bytes)) : blocks, 0);
+        if (bytes > blocks.limit()) {
+            file.truncate(blocks.limit());
         }
     }
 

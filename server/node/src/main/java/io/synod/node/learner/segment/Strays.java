@@ -42,7 +42,7 @@ record Strays(Segments segments, LogOwner owner) {
             Set<SegmentName> group = left.stream()
                     .filter(name -> name.log().equals(log) && taken.add(List.of(name.isSnapshot(), name.first())))
                     .collect(Collectors.toCollection(LinkedHashSet::new));
-            keep(List.copyOf(group), state.identity, log);
+            keep(List.copyOf(group), state.identity, log, 0);
             left.removeAll(group);
         }
         boolean hasDeleted = Files.deleteIfExists(directory.resolve(FORMING));
@@ -72,9 +72,14 @@ record Strays(Segments segments, LogOwner owner) {
         }
     }
 
-    /** Links files into a remnant of a log. */
-    void keep(List<SegmentName> names, StoreIdentity identity, LogId log) throws IOException {
+    /**
+     * Links files into a remnant of a log.
+     *
+     * @param through the files are known to have had this instance, even if it cannot be read; 0 if nothing is known
+     */
+    void keep(List<SegmentName> names, StoreIdentity identity, LogId log, long through) throws IOException {
         StoreState state = stateOf(segments, names, identity, log);
+        state.last = Math.max(state.last, through);
         owner.keepRemnant(directory -> {
             for (SegmentName name : names) {
                 StoreFiles.linkOrCopy(name.in(segments.directory()), name.in(directory));

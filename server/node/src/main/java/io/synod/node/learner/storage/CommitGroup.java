@@ -101,7 +101,7 @@ record CommitGroup(List<LogChange> changes, long handedBytes, boolean leavesCut)
 
     private static long wantedCut(RetainedLog range, long logMillis, LongFunction<@Nullable Delivered> reader,
             List<LogChange> changes) {
-        long wanted = range.wantedCut(logMillis, instance -> Timestamps.bounding(instance, reader));
+        long wanted = range.wantedCut(logMillis, instance -> Timestamps.bounding(instance, range.last(), reader));
         Map.Entry<Long, Mark> overdue = wanted >= range.first() ? null : range.markOverdue(logMillis, instance -> {
             Delivered stored = reader.apply(instance);
             return stored == null ? null

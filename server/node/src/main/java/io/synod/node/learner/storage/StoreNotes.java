@@ -1,5 +1,6 @@
 package io.synod.node.learner.storage;
 
+import io.synod.storage.StoreUnusableException;
 import io.synod.file.StoreFiles;
 import io.synod.learner.output.LearnerStopped;
 import io.synod.learner.setup.StoreDamage;
@@ -40,13 +41,17 @@ final class StoreNotes {
      * Reads the notes.
      *
      * @param path the learner's data directory
-     * @throws IOException if the note of a doubt cannot be read or understood
+     * @throws StoreUnusableException if the note of a doubt cannot be read or understood
      */
     StoreNotes(Path path, StoreDirectory directory) throws IOException {
         this.path = path;
         unreadable = directory.file(UNREADABLE);
         suspect = directory.file("doubted");
-        suspectNoted = readSuspectLog(suspect);
+        try {
+            suspectNoted = readSuspectLog(suspect);
+        } catch (IOException e) {
+            throw HostErrors.isOfTheHost(e) ? directory.unusable(e) : directory.damaged(e.toString(), e);
+        }
         try {
             damageNoted = readDamage(unreadable);
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.synod.node.learner.index;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -132,6 +133,8 @@ class PartialReadsTests implements LogSources {
     }
 
     private void decide(EntryWriter entries) {
+        // Memory keeps each instance that was not durable when the last one came.
+        assertThatCode(() -> store.flush(Duration.ofSeconds(30))).doesNotThrowAnyException();
         long instance = log.last() + 1;
         Bytes batch = entries.timestamp(1_000 + instance).take();
         log.append(new Delivered(instance, batch, state.apply(instance, batch)));

@@ -314,6 +314,9 @@ class DurableLearnerStoreTests {
         List<Delivered> delivered;
         try (StoreRig rig = StoreRig.open(directory())) {
             delivered = rig.append(200, 500);
+            // A copy ends the segment, so that a start does not read it.
+            rig.settle().store.copyTo(directory().resolveSibling("copy"));
+            delivered.add(rig.append(500));
             rig.snapshot();
         }
         Path file = StoreRig.file(directory(), ".segment");
@@ -380,7 +383,7 @@ class DurableLearnerStoreTests {
             assertThat(rig.recovered.damage()).isEqualTo(damage);
             assertThat(rig.recovered.storageId()).as("what was reported is void").isEqualTo(another.storageId());
             assertThat(rig.store.damage()).isEqualTo(damage);
-            assertThat(rig.state.position()).isEqualTo(210);
+            assertThat(rig.state.position()).isEqualTo(211);
         }
     }
 
