@@ -161,7 +161,7 @@ function tables(cluster) {
   const scrubbing = withRole(cluster, 'learner').filter((l) => l.view?.history?.scrub);
   table('scrubs', ['', 'last scrub ended', 'present scrub', 'instances healed'], scrubbing, ({ node, role, view: { history } }) => ({
     cells: [node, history.scrub.endedAt ? clock(history.scrub.endedAt) : 'none yet',
-      history.scrub.percent == null ? '–' : `${history.scrub.percent} %`, count(history.healedInstances)],
+      history.scrub.percent == null ? '–' : `${history.scrub.percent} %`, count(history.repairedInstances)],
     remark: history.holes && [role.damage ? 'bad' : '', `${role.damage ? 'Unreadable instances' : 'Instances given up'}: ${history.holes.replaceAll(',', ', ')}`],
   }));
 }

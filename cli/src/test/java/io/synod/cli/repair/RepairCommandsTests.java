@@ -151,7 +151,8 @@ class RepairCommandsTests {
         });
 
         assertThat(scrub()).as("%s", said).isEqualTo(ExitStatus.FAILED.code());
-        assertThat(said.toString()).contains("replica-0 would meet damage at its next start: 0000000009.wal is missing");
+        assertThat(said.toString())
+                .contains("replica-0 would meet damage at its next start: 0000000009.wal is missing");
     }
 
     private void waits() {

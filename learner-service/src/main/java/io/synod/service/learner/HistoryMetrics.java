@@ -33,7 +33,7 @@ record HistoryMetrics(LearnerPart learner) implements MeterBinder {
                 census -> census.lost().minus(census.givenUp()).count());
         ofCensus(meters, "paxos.learner.hole.instances",
                 census -> learner.holdings().own().holes().minus(census.givenUp()).count());
-        meters.counter("paxos.learner.healed.instances", instances::healedInstances);
+        meters.counter("paxos.learner.healed.instances", instances::repairedInstances);
         meters.inBytes().counter("paxos.learner.healing.fetched", instances::fetchedBytes);
         meters.inBytes().counter("paxos.learner.scrub.read", scrubber::readBytes);
         new Meters(registry, "seconds").gauge("paxos.learner.scrub.end.time",

@@ -158,7 +158,7 @@ final class DamagedCluster implements AutoCloseable {
 
     /** Waits until a learner has got instances back, and lacks none. */
     void awaitHealed(int id) {
-        until(() -> healing(id).healedInstances() > 0 && holding(id).first() == 1 && holding(id).holes().isEmpty());
+        until(() -> healing(id).repairedInstances() > 0 && holding(id).first() == 1 && holding(id).holes().isEmpty());
     }
 
     @Override

@@ -73,13 +73,13 @@ class ErasuresAndOldCopiesTests {
             cluster.scrub(0);
             assertThat(new ErasureReports(cluster.learner(0)).list(0, null, null).gaps()).isNotEmpty();
 
-            assertThatThrownBy(() -> cluster.healing(0).fillFrom(copy, MINUTE)).hasMessageContaining("has a gap");
+            assertThatThrownBy(() -> cluster.healing(0).repairFrom(copy, MINUTE)).hasMessageContaining("has a gap");
             cluster.stop(0);
             assertThat(cluster.filesWith(0, eventOf(ERASED))).isEmpty();
 
             startWithTheList(cluster);
             cluster.scrub(0);
-            assertThat(cluster.healing(0).fillFrom(copy, MINUTE).gained().count()).isPositive();
+            assertThat(cluster.healing(0).repairFrom(copy, MINUTE).gained().count()).isPositive();
             stopWithOnlyTheKeptEvent(cluster);
         }
     }

@@ -199,7 +199,7 @@ class HealingTests {
             until(() -> cluster.learner(0).repairs().holdings().census().lost().equals(lost));
             cluster.erase("s1");
 
-            assertThat(cluster.healing(0).fillFrom(copy, MINUTE).gained()).isEqualTo(lost);
+            assertThat(cluster.healing(0).repairFrom(copy, MINUTE).gained()).isEqualTo(lost);
 
             cluster.awaitHealed(1);
             for (int id = 0; id < 2; id++) {
@@ -250,9 +250,9 @@ class HealingTests {
             cluster.flip(0, "s1");
             cluster.start(0);
 
-            assertThatThrownBy(() -> cluster.healing(0).fillFrom(foreign, MINUTE)).hasMessageContaining("it has log");
-            assertThatThrownBy(() -> cluster.healing(0).fillFrom(directory, MINUTE)).hasMessageContaining("neither");
-            assertThat(cluster.healing(0).fillFrom(copy, MINUTE).gained().count()).isPositive();
+            assertThatThrownBy(() -> cluster.healing(0).repairFrom(foreign, MINUTE)).hasMessageContaining("it has log");
+            assertThatThrownBy(() -> cluster.healing(0).repairFrom(directory, MINUTE)).hasMessageContaining("neither");
+            assertThat(cluster.healing(0).repairFrom(copy, MINUTE).gained().count()).isPositive();
             assertThat(new ErasureReports(cluster.learner(0)).preview("s2", null).values()).isZero();
             assertThat(cluster.read(0)).isEqualTo(log);
         }

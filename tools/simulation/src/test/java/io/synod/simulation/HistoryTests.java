@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class HistoryTests {
 
     private static final int MUTANT_SEEDS_MAX = 300;
-    private static final String HEALER = "io.synod.node.learner.repair.Healer";
+    private static final String FETCHER = "io.synod.node.learner.repair.RangeFetcher";
 
     @Test
     void nothingGoesWrongWhereTheHistoryIsDamaged() {
@@ -39,7 +39,7 @@ class HistoryTests {
                 Arguments.of("trims what only memory has", "io.synod.acceptor.Trimming", "LearnerReports.isAnyInMemory",
                         "S9: .* on a disk"),
                 Arguments.of("removes the last copy", Removals.class.getName(), "RemovalGuard.objection", "K7: "),
-                Arguments.of("never heals", HEALER, "HealingStep.next", "K9: "),
+                Arguments.of("never heals", FETCHER, "FetchStep.next", "K9: "),
                 Arguments.of("never scrubs", "io.synod.node.learner.repair.Scrubber", "Scrub.isDue", "K(9|10): "),
                 Arguments.of("goes back without a remnant", "io.synod.node.learner.storage.LogLoading",
                         "Remnants.make", "K8: "),

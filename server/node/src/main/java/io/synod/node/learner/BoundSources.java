@@ -1,8 +1,8 @@
 package io.synod.node.learner;
 
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.node.learner.call.Consumers;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.LogSources;
 import io.synod.node.learner.log.Selection;

@@ -1,12 +1,12 @@
 package io.synod.node.learner;
 
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.logging.Logger;
 import io.synod.logging.ProgressLog;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.StreamCopies;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.UnfinishedErasures;

@@ -1,9 +1,9 @@
 package io.synod.node.learner;
 
-import io.synod.node.learner.call.OwnAppends;
-import io.synod.node.learner.call.Relays;
 import io.synod.learner.Learner;
 import io.synod.learner.setup.SuspectLog;
+import io.synod.node.learner.call.OwnAppends;
+import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.index.IndexEngine;
 import io.synod.node.learner.index.KeyIndex;
 import io.synod.node.learner.index.StreamIndex;

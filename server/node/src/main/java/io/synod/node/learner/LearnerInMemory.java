@@ -1,7 +1,5 @@
 package io.synod.node.learner;
 
-import io.synod.node.policy.repair.RepairSchedule.Subject;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.answer.HistoryStatus;
 import io.synod.answer.ProblemType;
 import io.synod.node.learner.call.Backups;
@@ -9,6 +7,7 @@ import io.synod.node.learner.call.KeyLookup;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.call.RetentionCalls;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.IndexEngine;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
@@ -18,6 +17,7 @@ import io.synod.node.learner.repair.MissingErasures;
 import io.synod.node.learner.repair.MissingOrigins;
 import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.learner.storage.KeptErasures;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.retention.Holding;

@@ -1,12 +1,12 @@
 package io.synod.node.learner;
 
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.answer.HistoryStatus;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.call.KeyLookup;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.call.RetentionCalls;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.repair.ErasureWalk;

@@ -1,32 +1,30 @@
 package io.synod.node.learner;
 
-import io.synod.node.policy.repair.RepairSchedule.Subject;
-import io.synod.node.learner.checkpoint.Checkpoints;
-import io.synod.node.policy.retention.CutDelay;
-import io.synod.node.learner.call.AgeKeeper;
 import static io.synod.cluster.property.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 
 import io.synod.answer.HistoryStatus;
 import io.synod.learner.Learner;
 import io.synod.learner.state.LogState;
+import io.synod.node.learner.call.AgeKeeper;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.call.KeyLookup;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.call.RetentionCalls;
 import io.synod.node.learner.checkpoint.CheckpointStore;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.repair.DamageCheck;
 import io.synod.node.learner.repair.ErasureWalk;
-import io.synod.node.learner.repair.Healer;
 import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.repair.MissingErasures;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.repair.MissingOrigins;
 import io.synod.node.learner.repair.PartEraser;
 import io.synod.node.learner.repair.PeerHoldings;
+import io.synod.node.learner.repair.RangeFetcher;
 import io.synod.node.learner.repair.Scrubber;
 import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.storage.CopyReader;
@@ -34,6 +32,8 @@ import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.policy.catchup.SkipGuard;
+import io.synod.node.policy.repair.RepairSchedule.Subject;
+import io.synod.node.policy.retention.CutDelay;
 import io.synod.node.policy.retention.LearnerRetention;
 import io.synod.node.policy.retention.RetentionNote;
 import io.synod.retention.Holding;
@@ -102,7 +102,7 @@ final class LearnerOnDisk implements LearnerMedium {
                 new SkipGuard(new StoreKeeper(retention, store.stored() == 0, settings.skipThrough())));
         this.holdings = core.newHoldings(this::holding, storage.copies());
         this.walk = new ErasureWalk(role, core.loop(), log, index, store,
-                ErasureWalk.Holes.of(store.healing(), holdings::census), scheduler);
+                ErasureWalk.Holes.of(store.repair(), holdings::census), scheduler);
         core.repairer().add(new MissingOrigins(log, index, core.peers(), origins::save));
         core.repairer().add(new MissingErasures(erasureRecord, log, store, storage.copies(), core.peers()));
         core.repairer().add(holdings);
@@ -144,10 +144,11 @@ final class LearnerOnDisk implements LearnerMedium {
     private LearnerRepairs repairWith(Scrubber scrubber) throws IOException {
         DurableLearnerStore store = storage.store();
         DeliveredLog log = core.log();
-        core.repairer().add(new DamageCheck(store.healing(), core.maintenance(), core::takeSnapshot));
-        Healer healer = new Healer(store.healing(), core.maintenance(), new PartEraser(walk, log, erasureRecord, store),
-                log, index, holdings, core.role().storing(), this::mayGrow, core.scheduler());
-        MissingInstances instances = new MissingInstances(store.healing(), storage.copies(), healer, log, core.loop(),
+        core.repairer().add(new DamageCheck(store.repair(), core.maintenance(), core::takeSnapshot));
+        RangeFetcher ranges =
+                new RangeFetcher(store.repair(), core.maintenance(), new PartEraser(walk, log, erasureRecord, store),
+                        log, index, holdings, core.role().storing(), this::mayGrow, core.scheduler());
+        MissingInstances instances = new MissingInstances(store.repair(), storage.copies(), ranges, log, core.loop(),
                 holdings, core.peers(), catchUp,
                 directory -> CopyReader.open(directory, log.logId(), storage.configuration().continuation()),
                 retention::knowsLimits);
@@ -178,7 +179,8 @@ final class LearnerOnDisk implements LearnerMedium {
         CutDelay delay = new CutDelay();
         // The objects are asked last, because checkpoints may come while the origins are stored.
         storage.store().attach(new LearnerStoreReports(core.role(), core.loop(), checkpoints,
-                wanted -> objects.allowCut(origins.allowCut(delay.allowCut(wanted, core.scheduler().nanoTime()))), repairs, storage.platform().random()));
+                wanted -> objects.allowCut(origins.allowCut(delay.allowCut(wanted, core.scheduler().nanoTime()))),
+                repairs, storage.platform().random()));
     }
 
     @Override

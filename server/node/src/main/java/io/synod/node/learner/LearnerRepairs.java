@@ -83,7 +83,7 @@ public final class LearnerRepairs {
         // The scrub is looked at first, so that a pass that has ended is shown with all its holes.
         HistoryStatus.ScrubStatus scrub = scrubStatus();
         Holding own = holdings.own();
-        return new HistoryStatus(HoldingLines.of(own), own.holes().toString(), instances.healedInstances(),
+        return new HistoryStatus(HoldingLines.of(own), own.holes().toString(), instances.repairedInstances(),
                 instances.fetchedBytes(), scrub, own.holes().intersection(copies.inRemnants()).toString());
     }
 

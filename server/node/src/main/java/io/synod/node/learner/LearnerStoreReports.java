@@ -1,10 +1,10 @@
 package io.synod.node.learner;
 
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.Learner;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.logging.Logger;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.storage.StoreReports;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.runtime.loop.Loop;

@@ -90,7 +90,7 @@ public final class RepairCalls {
     /** Takes what the learner lacks from the offered copy, for some seconds. */
     public RepairStep fill(String name) throws InterruptedException {
         try (StoreCopy copy = copyOf(name)) {
-            MissingInstances.Filled filled = instances.fillFrom(inPlace == null ? copy.path() : inPlace, FILL_STEP);
+            MissingInstances.Repaired filled = instances.repairFrom(inPlace == null ? copy.path() : inPlace, FILL_STEP);
             return new RepairStep(false, filled.offered().toString(), filled.gained().toString(), filled.hasMore());
         } catch (IOException | StoreUnusableException e) {
             throw ProblemException.conflict(ProblemType.NO_STORE, String.valueOf(e.getMessage()));

@@ -30,8 +30,8 @@ record EngineFormats(EngineVersion running, Path directory) {
     private static final Pattern WRITER = Pattern.compile("rocksdb_version=(\\d{1,4})\\.(\\d{1,4})\\.");
 
     /**
-     * Checks an engine's files before the running version opens them. Some versions would open such a file, and fail only when
-     * they read a flagged block.
+     * Checks an engine's files before the running version opens them. Some versions would open such a file, and fail
+     * only when they read a flagged block.
      *
      * @throws StoreUnusableException if an earlier release of Synod wrote a file that the running version may not read
      */
@@ -59,8 +59,8 @@ record EngineFormats(EngineVersion running, Path directory) {
     }
 
     /**
-     * Judges an engine that the running version has failed to open. Only the version that wrote the files can tell whether
-     * they are damaged.
+     * Judges an engine that the running version has failed to open. Only the version that wrote the files can tell
+     * whether they are damaged.
      *
      * @throws StoreUnusableException if a later version opened the engine last
      */

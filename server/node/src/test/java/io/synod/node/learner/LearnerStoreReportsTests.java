@@ -1,6 +1,5 @@
 package io.synod.node.learner;
 
-import io.synod.node.learner.checkpoint.Checkpoints;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
@@ -11,6 +10,7 @@ import static org.mockito.Mockito.when;
 
 import io.synod.learner.Learner;
 import io.synod.learner.setup.StoreDamage;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.runtime.LoopTask;
 import io.synod.runtime.loop.Loop;
 import java.util.List;

@@ -29,7 +29,8 @@ import org.rocksdb.WriteOptions;
 
 /**
  * Writes a learner's store as release 0.7.0 did, for tests that need a certain content or damage. It syncs nothing, and
- * leaves what was not flushed in the write-ahead log, as a kill does. {@code ReleasedDataIT} has the releases' own files.
+ * leaves what was not flushed in the write-ahead log, as a kill does. {@code ReleasedDataIT} has the releases' own
+ * files.
  */
 public final class OldStoreWriter implements AutoCloseable {
 

@@ -133,7 +133,9 @@ public final class ErasureBenchmark extends TestbedBenchmark {
         return answer.body();
     }
 
-    /** Waits until the stores and the index have finished their work in the background, and returns {@link #written}. */
+    /**
+     * Waits until the stores and the index have finished their work in the background, and returns {@link #written}.
+     */
     private static long writtenOnceQuiet() throws IOException, InterruptedException {
         long now = written();
         long before;

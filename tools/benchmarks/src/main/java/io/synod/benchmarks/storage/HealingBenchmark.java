@@ -34,7 +34,7 @@ public final class HealingBenchmark extends TestbedBenchmark {
     private static final int MEGABYTES_MIN = 200;
     private static final long FILE_BYTES_MIN = 1 << 20;
     private static final Span START_MAX = Span.seconds(300);
-    private static final Duration HEALING_MAX = Duration.ofMinutes(30);
+    private static final Duration REPAIR_MAX = Duration.ofMinutes(30);
 
     @Option(names = "--megabytes", paramLabel = "MB", description = "The size of the log. Default: ${DEFAULT-VALUE}.")
     private int megabytes = 20_000;
@@ -65,7 +65,7 @@ public final class HealingBenchmark extends TestbedBenchmark {
             cluster.start("start", "learner", 2).await(START_MAX);
             JsonNode healed = scrubUntilHealed(cluster);
             System.out.printf(Locale.ROOT, "| %s | %,.0f | %.1f | %,d | %.2f |%n", deletes ? "a file" : "a bit",
-                    StoreFiles.bytesBelow(log) / 1e6, fileBytes / 1e6, healed.path("healedInstances").asLong(),
+                    StoreFiles.bytesBelow(log) / 1e6, fileBytes / 1e6, healed.path("repairedInstances").asLong(),
                     healed.path("fetchedBytes").asLong() / 1e6);
         }
     }
@@ -82,11 +82,11 @@ public final class HealingBenchmark extends TestbedBenchmark {
 
     private static JsonNode scrubUntilHealed(BenchCluster cluster) throws IOException, InterruptedException {
         JsonCalls learner = new JsonCalls(LEARNER, PeerAddress.parse(cluster.http(LEARNER)), ServiceCalls.plain());
-        var _ = learner.post("/actuator/scrub", "{}", HEALING_MAX);
-        for (long begunNanos = System.nanoTime(); System.nanoTime() - begunNanos < HEALING_MAX.toNanos();) {
+        var _ = learner.post("/actuator/scrub", "{}", REPAIR_MAX);
+        for (long begunNanos = System.nanoTime(); System.nanoTime() - begunNanos < REPAIR_MAX.toNanos();) {
             Thread.sleep(200);
-            JsonNode history = learner.get("/actuator/paxos", HEALING_MAX).body().path("history");
-            if (history.path("healedInstances").asLong(0) > 0 && history.path("holes").asString().isEmpty()) {
+            JsonNode history = learner.get("/actuator/paxos", REPAIR_MAX).body().path("history");
+            if (history.path("repairedInstances").asLong(0) > 0 && history.path("holes").asString().isEmpty()) {
                 return history;
             }
         }

@@ -4,7 +4,6 @@ import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.checkpoint.CheckpointFiles;
 import io.synod.file.StoreFiles;
-import io.synod.simulation.disk.SimulatedFileSystem.Operation;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordWindow;
@@ -17,6 +16,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
+import io.synod.simulation.disk.SimulatedFileSystem.Operation;
 import io.synod.simulation.random.SeededRandom;
 import io.synod.simulation.world.VirtualDisk;
 import io.synod.storage.StoreDirectory;
@@ -154,7 +154,7 @@ public final class LearnerDisk {
     }
 
     /** Fills an empty disk with a store and its checkpoints, which lie in a directory of another disk. */
-    public void fillFrom(LearnerDisk source, Path copy) {
+    public void repairFrom(LearnerDisk source, Path copy) {
         write(() -> {
             for (Path file : filesBelow(copy)) {
                 Path target = directory.resolve(copy.relativize(file).toString());

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bytes of a segment or of a snapshot's file, as docs/protocol/segments.md lays them out. No code of the product and
- * no checksum takes part, so this also shows the records that the product takes for dropped, torn or damaged.
+ * The bytes of a segment or of a snapshot's file, as docs/protocol/segments.md lays them out. No code of the product
+ * and no checksum takes part, so this also shows the records that the product takes for dropped, torn or damaged.
  *
  * @param rest the bytes that belong to no record
  */

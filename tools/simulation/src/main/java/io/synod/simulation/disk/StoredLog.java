@@ -1,10 +1,10 @@
 package io.synod.simulation.disk;
 
-import io.synod.node.learner.segment.LogReader;
 import io.synod.file.StoreFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogReader;
 import io.synod.node.learner.segment.SegmentedCopy;
 import io.synod.node.learner.segment.SegmentedLog;
 import io.synod.protocol.InstanceRanges;
@@ -28,9 +28,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the files of a learner's log have, whatever the learner believes. A commit that succeeds changes this model as it
- * should change the files. After any other change the model reads the files anew, and checks that they still have each
- * record that the table has called durable, unless a fault has hit that record (rules G1 to G6).
+ * What the files of a learner's log have, whatever the learner believes. A commit that succeeds changes this model as
+ * it should change the files. After any other change the model reads the files anew, and checks that they still have
+ * each record that the table has called durable, unless a fault has hit that record (rules G1 to G6).
  */
 public final class StoredLog {
 
@@ -195,7 +195,8 @@ public final class StoredLog {
         damagedSnapshots.retainAll(snapshots);
         dropOutside();
         promised.headMap(first, false).clear();
-        if (changes.stream().anyMatch(one -> one instanceof LogChange.Prepended || one instanceof LogChange.Truncated)) {
+        if (changes.stream()
+                .anyMatch(one -> one instanceof LogChange.Prepended || one instanceof LogChange.Truncated)) {
             verify();
             promised.putAll(instances);
         }
@@ -245,7 +246,9 @@ public final class StoredLog {
         read(ALL, versions.snapshots());
     }
 
-    /** Reads the files that are new or gone since the last look, after a change that must leave the log's ends alone. */
+    /**
+     * Reads the files that are new or gone since the last look, after a change that must leave the log's ends alone.
+     */
     void lookAtChanges() {
         requireSameEnds(() -> read(changed(Set.of()), damagedSnapshots));
     }

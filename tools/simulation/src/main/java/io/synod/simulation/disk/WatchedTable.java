@@ -236,16 +236,16 @@ final class WatchedTable implements LogTable {
     }
 
     @Override
-    public void mend(Range instances) throws IOException, InterruptedException {
-        Change change = () -> table.mend(instances);
+    public void rewriteDamaged(Range instances) throws IOException, InterruptedException {
+        Change change = () -> table.rewriteDamaged(instances);
         blockBriefly(change);
         make(change, List.of());
     }
 
     @Override
-    public void fill(List<Delivered> instances) throws IOException, InterruptedException {
+    public void insert(List<Delivered> instances) throws IOException, InterruptedException {
         List<StoredRecord> records = recordsOf(instances);
-        Change change = () -> table.fill(instances);
+        Change change = () -> table.insert(instances);
         prepare(records, change);
         instances.forEach(observer::filled);
         records.forEach(observer::written);

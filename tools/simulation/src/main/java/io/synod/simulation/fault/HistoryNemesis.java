@@ -64,7 +64,8 @@ public final class HistoryNemesis implements ClusterListener {
             case 8 -> note("damaged identities", host, files.damageIdentity(random));
             default -> {
                 Range hit = random.chance(ALL_SNAPSHOTS) ? new Range(1, table.last())
-                        : new Range(Math.max(1, instance + 1 - random.logBetween(1, SNAPSHOTS_INSTANCES_MAX)), instance);
+                        : new Range(Math.max(1, instance + 1 - random.logBetween(1, SNAPSHOTS_INSTANCES_MAX)),
+                                instance);
                 if (files.damageSnapshots(hit, random)) {
                     note("damaged snapshots", host, InstanceRanges.of(hit).inWords());
                 }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 
 /**
  * Lets learners' disks fill up or fail, their checkpoints get damaged, their power fail in the middle of a change, and
- * learners start on the store of another log, at random moments until the heal. An operator sees to a failed disk and to
- * a wrong store after a while.
+ * learners start on the store of another log, at random moments until the heal. An operator sees to a failed disk and
+ * to a wrong store after a while.
  */
 public final class StoreNemesis {
 

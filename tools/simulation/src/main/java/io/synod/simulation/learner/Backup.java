@@ -32,7 +32,7 @@ public record Backup(LearnerDisk disk) {
 
     /** Fills the empty disk of a learner with the backup's contents. */
     public void restoreTo(LearnerDisk target, int learner, StorageId storageId) {
-        target.fillFrom(disk, disk.directory());
+        target.repairFrom(disk, disk.directory());
         target.handOver(learner, storageId);
     }
 }

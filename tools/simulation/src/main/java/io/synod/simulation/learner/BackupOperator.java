@@ -63,7 +63,7 @@ public final class BackupOperator implements ClusterListener {
             var _ = backups.take(name, false);
             Path identity = Objects.requireNonNull(backups.file(name, BackupLayout.IDENTITY));
             LearnerDisk disk = newDisk.get();
-            disk.fillFrom(service.disk(), identity.resolve("../..").normalize());
+            disk.repairFrom(service.disk(), identity.resolve("../..").normalize());
             around.erasureCheck().lacksInBackup(service.host(), begunAfter, disk);
             around.faults().erasures.backups++;
             Backup backup = new Backup(disk);
@@ -85,7 +85,7 @@ public final class BackupOperator implements ClusterListener {
         around.http().call(learner.host(), learner.learner().id(), TIMEOUT_NANOS, service -> {
             try {
                 InstanceRanges gained = Objects.requireNonNull(service.part().repairs().instances())
-                        .fillFrom(backup.disk().directory(), Duration.ofSeconds(1)).gained();
+                        .repairFrom(backup.disk().directory(), Duration.ofSeconds(1)).gained();
                 if (!gained.isEmpty()) {
                     around.faults().countHistory("fills from a backup");
                 }

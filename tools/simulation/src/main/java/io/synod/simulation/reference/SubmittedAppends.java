@@ -183,7 +183,8 @@ public final class SubmittedAppends {
 
     void turned(Judgement judged) {
         Attempt attempt = byBytes.get(judged.submitted);
-        if (attempt == null && (isEmpty(judged.append()) || movesOnlyTheMark(judged.append()) || isOfLearner.test(judged.append()))) {
+        if (attempt == null && (isEmpty(judged.append()) || movesOnlyTheMark(judged.append())
+                || isOfLearner.test(judged.append()))) {
             return;
         }
         if (attempt == null) {

@@ -116,7 +116,7 @@ record Content(LogId log, long first, long last, NavigableMap<Long, Mark> marks,
         Content next = with(log, first, last);
         switch (change) {
             case LogChange.Appended(var window, long instance, LogId logId) ->
-                next = with(logId, first, instance).with(List.of(Objects.requireNonNull(window.read(instance))));
+                    next = with(logId, first, instance).with(List.of(Objects.requireNonNull(window.read(instance))));
             case LogChange.SnapshotTaken(var snapshot, var mark) -> {
                 next = with(snapshot);
                 next.marks.put(snapshot.instance(), mark);

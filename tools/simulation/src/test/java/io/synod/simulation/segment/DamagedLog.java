@@ -61,7 +61,7 @@ final class DamagedLog {
         }
         assertThat(log.scrub(new ArrayList<>())).as("G1: what is lost").isEqualTo(lost);
         assertThat(log.table.checkOtherFiles().lostSnapshots()).containsExactlyElementsOf(touchedSnapshots);
-        log.table.mend(new Range(1, log.model.last()));
+        log.table.rewriteDamaged(new Range(1, log.model.last()));
         assertThat(log.lost.minus(lost)).isEqualTo(InstanceRanges.NONE);
         if (hasLastCopy && !log.lost.isEmpty()) {
             assertThat(log.remnants).as("K13: the remnants").isNotEmpty();
@@ -97,7 +97,7 @@ final class DamagedLog {
 
     private void heal(InstanceRanges lost, TreeSet<Long> lostSnapshots) throws IOException, InterruptedException {
         for (Range range : lost.ranges()) {
-            log.fill(range.first(), range.last());
+            log.insert(range.first(), range.last());
         }
         for (long instance : lostSnapshots) {
             log.changes().and(new LogChange.SnapshotDropped(instance)).commit();

@@ -1,6 +1,5 @@
 package io.synod.simulation.segment;
 
-import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -141,7 +141,7 @@ public class LogUpkeepTests {
     @Test
     void aRewriteTouchesOnlyTheFilesOfItsInstances() throws IOException, InterruptedException {
         log.rewrite(6, 14);
-        log.table.mend(new Range(1, 14));
+        log.table.rewriteDamaged(new Range(1, 14));
         log.table.rewrite(log.freshSnapshot(5));
         log.append(1);
 
@@ -154,7 +154,7 @@ public class LogUpkeepTests {
     public void aDamagedFileIsKeptWhenItsRecordIsLeftOut() throws IOException, InterruptedException {
         rig.segment(1).flip(rig.segment(1).records.get(1).start());
 
-        log.table.mend(new Range(1, 14));
+        log.table.rewriteDamaged(new Range(1, 14));
 
         assertThat(log.lost).isEqualTo(InstanceRanges.of(8, 8));
         assertThat(instancesOfRemnants()).as("K13: the remnant").containsExactly(7L, 9L, 10L, 11L, 12L);
@@ -182,7 +182,7 @@ public class LogUpkeepTests {
         rig.segment(1).cutTo(rig.segment(1).records.get(1).start());
         log.open();
 
-        log.fill(first, 12);
+        log.insert(first, 12);
 
         assertThat(log.segments()).hasSize(first == 8 ? 3 : 4);
         assertThat(log.scrub(new ArrayList<>())).isEqualTo(InstanceRanges.of(8, first - 1));
@@ -237,7 +237,7 @@ public class LogUpkeepTests {
 
     @Test
     void upkeepEndsWithAnInterruptAndWithTheStore() throws IOException {
-        assertThatThrownBy(() -> log.table.fill(log.fresh(14, 15))).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> log.table.insert(log.fresh(14, 15))).isInstanceOf(IllegalArgumentException.class);
         Thread.currentThread().interrupt();
         assertThatThrownBy(log.table::purge).isInstanceOf(InterruptedException.class);
         log.table.stopUpkeep();

@@ -175,10 +175,10 @@ final class ModelledLog implements LogOwner {
     }
 
     /** The records of cut instances count from the next commit on, which must prepend them. */
-    void fill(long first, long last) throws IOException, InterruptedException {
+    void insert(long first, long last) throws IOException, InterruptedException {
         List<Delivered> records = fresh(first, last);
         expectNewestFirst(records);
-        table.fill(records);
+        table.insert(records);
         settle(model.with(records));
         prepended = last < model.first() ? records : List.of();
     }

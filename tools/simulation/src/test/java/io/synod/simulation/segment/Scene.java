@@ -47,14 +47,14 @@ public enum Scene {
                 assertThat(ModelledLog.contentOf(copy)).isEqualTo(copied);
             }
             case PREPEND -> {
-                log.fill(7, 11);
+                log.insert(7, 11);
                 log.changes().prepend(7).commit();
             }
             case FILL -> {
                 log.changes().prepend(2).commit();
-                log.fill(2, 3);
-                log.fill(5, 6);
-                log.fill(4, 4);
+                log.insert(2, 3);
+                log.insert(5, 6);
+                log.insert(4, 4);
             }
             case KILL -> {
                 log.append(1);
@@ -78,7 +78,7 @@ public enum Scene {
             case SKIP_IN_LOG -> log.changes().skipTo(45).append(2).commit();
             case PREPEND_TO_SKIP -> {
                 log.changes().skipTo(50).commit();
-                log.fill(49, 50);
+                log.insert(49, 50);
                 log.changes().prepend(49).commit();
                 log.append(1);
             }

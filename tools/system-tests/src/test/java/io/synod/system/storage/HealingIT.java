@@ -41,7 +41,8 @@ class HealingIT {
             Await.until("all replicas have stored the values", Duration.ofMinutes(1), () -> REPLICAS.stream()
                     .allMatch(replica -> cluster.role(replica, "learner").required("held").asLong() >= VALUES));
             for (int id = 0; id < REPLICAS.size(); id++) {
-                Path file = SegmentDamage.segmentsIn(synod.data().resolve("store/replica-" + id + "-learner")).getLast();
+                Path file =
+                        SegmentDamage.segmentsIn(synod.data().resolve("store/replica-" + id + "-learner")).getLast();
                 SegmentDamage.flip(file, Files.size(file) * (id + 1) / 5);
                 feed.write(100);
             }
@@ -49,7 +50,7 @@ class HealingIT {
             Await.until("all replicas have healed", Duration.ofMinutes(2), () -> {
                 feed.write(2);
                 return REPLICAS.stream().map(replica -> cluster.paxos(replica).path("history"))
-                        .allMatch(one -> one.path("healedInstances").asLong() > 0
+                        .allMatch(one -> one.path("repairedInstances").asLong() > 0
                                 && one.path("holes").asString().isEmpty());
             });
 

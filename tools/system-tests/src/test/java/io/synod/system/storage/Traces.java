@@ -23,8 +23,8 @@ import org.rocksdb.SstFileReaderIterator;
 
 /**
  * Searches files for a text of ASCII while their processes may run. Each file is searched as it is. In a learner's
- * segments and snapshots a checksum may interrupt the text. The SST files of indexes are also searched record by record,
- * because their blocks are compressed.
+ * segments and snapshots a checksum may interrupt the text. The SST files of indexes are also searched record by
+ * record, because their blocks are compressed.
  */
 final class Traces {
 

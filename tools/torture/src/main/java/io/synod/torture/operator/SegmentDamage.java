@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Damages the files in which a learner keeps instances and snapshots. Each method takes the learner's data directory. */
+/**
+ * Damages the files in which a learner keeps instances and snapshots. Each method takes the learner's data directory.
+ */
 public final class SegmentDamage {
 
     private static final String SEGMENT = ".segment";

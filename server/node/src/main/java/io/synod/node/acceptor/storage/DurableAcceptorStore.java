@@ -1,6 +1,5 @@
 package io.synod.node.acceptor.storage;
 
-import io.synod.runtime.thread.Threads;
 import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.acceptor.state.AcceptorWrite;
 import io.synod.file.StoreFiles;
@@ -15,6 +14,7 @@ import io.synod.protocol.StorageId;
 import io.synod.role.Write;
 import io.synod.runtime.storage.CommitReports;
 import io.synod.runtime.storage.StorageState;
+import io.synod.runtime.thread.Threads;
 import io.synod.storage.DamagedStoreException;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;

@@ -121,7 +121,7 @@ public final class Backups {
     public void check() throws InterruptedException {
         try {
             inspection.checkAll();
-            inspection.awaitHealing();
+            inspection.awaitRepairs();
         } catch (IOException e) {
             throw ProblemException.unavailable("the check failed: " + e.getMessage());
         }
@@ -154,7 +154,7 @@ public final class Backups {
         }
         BackupManifest manifest;
         try {
-            manifest = copyOrHeal(copy, named);
+            manifest = copyOrRepair(copy, named);
         } catch (IOException e) {
             drop(copy);
             throw e instanceof UnsoundException ? damaged(String.valueOf(e.getMessage()))
@@ -169,7 +169,7 @@ public final class Backups {
     }
 
     /** The copy shares its files with the store, so the store has the damage that the copy shows. */
-    private BackupManifest copyOrHeal(StoreCopy copy, boolean named) throws IOException, InterruptedException {
+    private BackupManifest copyOrRepair(StoreCopy copy, boolean named) throws IOException, InterruptedException {
         try {
             return copy(copy, named);
         } catch (ResourceExhaustedException e) {
@@ -184,7 +184,7 @@ public final class Backups {
 
     private BackupManifest copy(StoreCopy copy, boolean named) throws IOException, InterruptedException {
         try {
-            inspection.awaitHealing();
+            inspection.awaitRepairs();
         } catch (IOException e) {
             throw new UnsoundException(e);
         }

@@ -69,7 +69,9 @@ final class IndexTable {
     /** How much the log has before an instance, counted from where the index began. */
     record Totals(long instance, long values, long bytes) {}
 
-    /** The only instances from one on and before an end that may have a value of a filter, and where those values lie. */
+    /**
+     * The only instances from one on and before an end that may have a value of a filter, and where those values lie.
+     */
     record Candidates(long from, long end, NavigableMap<Long, ValuePlaces> instances) {
 
         static final Candidates NONE = new Candidates(0, 0, Collections.emptyNavigableMap());

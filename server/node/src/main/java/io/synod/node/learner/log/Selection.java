@@ -48,7 +48,9 @@ public interface Selection {
         return instance;
     }
 
-    /** Returns where all wanted values lie in the instance that {@link #firstFrom} or {@link #lastUpTo} has returned. */
+    /**
+     * Returns where all wanted values lie in the instance that {@link #firstFrom} or {@link #lastUpTo} has returned.
+     */
     default ValuePlaces placesIn(long instance) {
         return ValuePlaces.ANYWHERE;
     }

@@ -118,7 +118,9 @@ public final class LogRecords {
         return List.of(head(delivered).buffer(), delivered.batch().buffer());
     }
 
-    /** Returns the record of a snapshot without copying its state, since a large array would make the collector pause. */
+    /**
+     * Returns the record of a snapshot without copying its state, since a large array would make the collector pause.
+     */
     public static List<ByteBuffer> parts(LearnerSnapshot snapshot) {
         return Stream.concat(Stream.of(ByteBuffer.wrap(number(snapshot.logId().value()))),
                 snapshot.parts().stream().map(Bytes::buffer)).toList();

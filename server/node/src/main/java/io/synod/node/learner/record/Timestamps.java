@@ -1,9 +1,9 @@
 package io.synod.node.learner.record;
 
-import java.util.stream.LongStream;
 import io.synod.learner.output.Delivered;
 import io.synod.protocol.entry.LogEntry;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**

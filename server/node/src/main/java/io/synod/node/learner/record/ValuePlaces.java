@@ -74,7 +74,8 @@ public final class ValuePlaces {
                     ofHeldValues.addAll(labeled.streams());
                 } else if (labeled != null) {
                     ValueSpan span = ValueSpan.of(delivered, stamp, run, index, value, labeled);
-                    labeled.streams().forEach(name -> span.addTo(spans.computeIfAbsent(name, any -> new ArrayList<>())));
+                    labeled.streams()
+                            .forEach(name -> span.addTo(spans.computeIfAbsent(name, any -> new ArrayList<>())));
                 }
                 index++;
             }

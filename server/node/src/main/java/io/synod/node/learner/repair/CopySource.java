@@ -8,7 +8,7 @@ import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.storage.CopyReader;
 import io.synod.node.policy.erasure.ErasureSpan;
-import io.synod.node.policy.repair.HealingStep;
+import io.synod.node.policy.repair.FetchStep;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Holding;
@@ -34,17 +34,17 @@ final class CopySource {
     private static final int PART_INSTANCES = 1_024;
 
     private final CopyReader copy;
-    private final Healer healer;
+    private final RangeFetcher fetcher;
     private final DeliveredLog log;
     private final Loop loop;
     private final CatchUpClient catchUp;
     private final LaterErasures later;
     private boolean hasHidden;
 
-    CopySource(CopyReader copy, Healer healer, DeliveredLog log, Loop loop, CatchUpClient catchUp,
+    CopySource(CopyReader copy, RangeFetcher fetcher, DeliveredLog log, Loop loop, CatchUpClient catchUp,
             LaterErasures later) {
         this.copy = copy;
-        this.healer = healer;
+        this.fetcher = fetcher;
         this.log = log;
         this.loop = loop;
         this.catchUp = catchUp;
@@ -54,10 +54,10 @@ final class CopySource {
     /** Takes one part, and returns false if the copy has nothing for the learner now. */
     boolean take() throws IOException, InterruptedException {
         Holding before = copy.holding();
-        HealingStep step = healer.nextFromCopy(before);
+        FetchStep step = fetcher.nextFromCopy(before);
         // A hole that was found in the copy changes the next step, so that counts as progress too.
         return step == null ? continueLog()
-                : healer.take(step, copy.directory().toString(), copy::read) || !copy.holding().equals(before);
+                : fetcher.take(step, copy.directory().toString(), copy::read) || !copy.holding().equals(before);
     }
 
     /** As {@link #take}, for a remnant. Its end comes first, since the learner delivers nothing new without it. */

@@ -1,7 +1,7 @@
 package io.synod.node.learner.repair;
 
 import io.synod.node.learner.peer.PeerAddresses;
-import io.synod.node.learner.storage.StoreHealing;
+import io.synod.node.learner.storage.StoreRepair;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.protocol.InstanceRanges;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import java.util.List;
  *
  * @param takeSnapshot asks the learner for a snapshot, and does not wait
  */
-public record DamageCheck(StoreHealing store, Maintenance maintenance, Runnable takeSnapshot) implements Need {
+public record DamageCheck(StoreRepair store, Maintenance maintenance, Runnable takeSnapshot) implements Need {
 
     @Override
     public Subject subject() {

@@ -7,7 +7,7 @@ import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
-import io.synod.node.learner.storage.StoreHealing;
+import io.synod.node.learner.storage.StoreRepair;
 import io.synod.node.policy.erasure.ErasurePass;
 import io.synod.node.policy.erasure.Erasures;
 import io.synod.protocol.Bytes;
@@ -45,7 +45,7 @@ public final class ErasureWalk {
         Delivered pass(RecordDamagedException damage, Erasures erasures) throws IOException, InterruptedException;
 
         /** @param census supplies the copies among the members */
-        static Holes of(StoreHealing store, Supplier<Census> census) {
+        static Holes of(StoreRepair store, Supplier<Census> census) {
             return (damage, erasures) -> {
                 if (erasures.maySpareAt(damage.instance()) && !census.get().lost().contains(damage.instance())) {
                     throw awaitsRepair(damage);

@@ -1,7 +1,5 @@
 package io.synod.node.learner.repair;
 
-import java.util.HashSet;
-import java.util.Set;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.logging.Logger;
 import io.synod.node.policy.repair.MaintenanceQueue;
@@ -10,10 +8,12 @@ import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -71,7 +71,7 @@ public final class Maintenance implements AutoCloseable {
     <T> T call(Work<T> work) throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(work::run);
         try {
-            var unused = scheduler.awaitDone(request(new Job("paxos-healing", Lane.STORE, () -> {
+            var unused = scheduler.awaitDone(request(new Job("paxos-store-repair", Lane.STORE, () -> {
                 task.run();
                 return Duration.ZERO;
             })), Long.MAX_VALUE);

@@ -6,9 +6,9 @@ import io.synod.node.learner.peer.PeerAddresses;
 import io.synod.node.learner.peer.PeerCalls;
 import io.synod.node.learner.storage.CopyReader;
 import io.synod.node.learner.storage.StoreCopies;
-import io.synod.node.learner.storage.StoreHealing;
+import io.synod.node.learner.storage.StoreRepair;
 import io.synod.node.policy.erasure.ErasureRecord;
-import io.synod.node.policy.repair.HealingStep;
+import io.synod.node.policy.repair.FetchStep;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.entry.LogEntry;
@@ -40,19 +40,19 @@ public final class MissingInstances implements Need {
      * @param gained the instances of the copy that the learner has now, and lacked before
      * @param hasMore whether the time was over while the copy still had something for the learner
      */
-    public record Filled(InstanceRanges offered, InstanceRanges gained, boolean hasMore) {}
+    public record Repaired(InstanceRanges offered, InstanceRanges gained, boolean hasMore) {}
 
     private static final String RETURNED = "files that have come back";
 
     private final StoreCopies copies;
-    private final StoreHealing store;
+    private final StoreRepair store;
     private final Loop loop;
     private final DeliveredLog log;
     private final PeerHoldings holdings;
     private final PeerCalls calls;
     private final CatchUpClient catchUp;
     private final CopyReader.Opener opener;
-    private final Healer healer;
+    private final RangeFetcher fetcher;
     private final BooleanSupplier hasCaughtUp;
     private final Map<CopyReader, CopySource> remnantSources = new ConcurrentHashMap<>();
     private volatile long remnantsOpened;
@@ -62,7 +62,7 @@ public final class MissingInstances implements Need {
      *
      * @param hasCaughtUp says whether the learner has caught up since its start, and so knows its limits
      */
-    public MissingInstances(StoreHealing store, StoreCopies copies, Healer healer, DeliveredLog log, Loop loop,
+    public MissingInstances(StoreRepair store, StoreCopies copies, RangeFetcher fetcher, DeliveredLog log, Loop loop,
             PeerHoldings holdings, PeerCalls calls, CatchUpClient catchUp, CopyReader.Opener opener,
             BooleanSupplier hasCaughtUp) throws IOException {
         this.hasCaughtUp = hasCaughtUp;
@@ -74,7 +74,7 @@ public final class MissingInstances implements Need {
         this.calls = calls;
         this.catchUp = catchUp;
         this.opener = opener;
-        this.healer = healer;
+        this.fetcher = fetcher;
         copies.openRemnants(opener);
     }
 
@@ -85,7 +85,7 @@ public final class MissingInstances implements Need {
 
     @Override
     public List<String> sources(PeerAddresses peers) {
-        Stream<String> useful = offers().entrySet().stream().filter(offer -> healer.next(offer.getValue()) != null)
+        Stream<String> useful = offers().entrySet().stream().filter(offer -> fetcher.next(offer.getValue()) != null)
                 .map(Map.Entry::getKey);
         // An operator may put a file back as long as the learner lacks anything.
         boolean looks = store.remnantsMade() != remnantsOpened || !holdings.own().holes().isEmpty()
@@ -111,13 +111,13 @@ public final class MissingInstances implements Need {
         for (CopyReader remnant : copies.remnants()) {
             if (remnant.directory().toString().equals(source)) {
                 CopySource giving = remnantSources.computeIfAbsent(remnant,
-                        any -> new CopySource(remnant, healer, log, loop, catchUp, this::erasuresInRemnants));
+                        any -> new CopySource(remnant, fetcher, log, loop, catchUp, this::erasuresInRemnants));
                 return giving.takeFromRemnant() || dropIfSpent(remnant);
             }
         }
         Holding offered = offers().get(source);
-        HealingStep step = offered == null ? null : healer.next(offered);
-        return step != null && healer.take(step, source, source.equals(OWN) ? log::part
+        FetchStep step = offered == null ? null : fetcher.next(offered);
+        return step != null && fetcher.take(step, source, source.equals(OWN) ? log::part
                 : (range, bytesMax) -> calls.at(source).fetch(log.logId(), range, bytesMax));
     }
 
@@ -137,7 +137,7 @@ public final class MissingInstances implements Need {
         Holding held = remnant.holding();
         boolean keepsDamage = !log.erasures().hasAnyFrom(remnant.erasedThrough() + 1);
         if (!hasCaughtUp.getAsBoolean()
-                || !healer.isVerified(wantedOf(keepsDamage ? held.sound().union(held.holes()) : held.sound()))) {
+                || !fetcher.isVerified(wantedOf(keepsDamage ? held.sound().union(held.holes()) : held.sound()))) {
             return false;
         }
         copies.retire(remnant);
@@ -158,17 +158,17 @@ public final class MissingInstances implements Need {
      * @param time after this time no further part is begun; another call goes on
      * @throws IOException if the directory has no store of this log, or could bring back erased values
      */
-    public Filled fillFrom(Path directory, Duration time) throws IOException, InterruptedException {
+    public Repaired repairFrom(Path directory, Duration time) throws IOException, InterruptedException {
         InstanceRanges before = had();
         long endNanos = calls.scheduler().nanoTime() + time.toNanos();
         try (CopyReader copy = opener.open(directory)) {
-            CopySource source = new CopySource(copy, healer, log, loop, catchUp, this::erasuresElsewhere);
+            CopySource source = new CopySource(copy, fetcher, log, loop, catchUp, this::erasuresElsewhere);
             boolean hasMore;
             do {
                 hasMore = source.take();
             } while (hasMore && calls.scheduler().nanoTime() - endNanos < 0);
             InstanceRanges offered = copy.holding().sound();
-            return new Filled(offered, had().minus(before).intersection(offered), hasMore);
+            return new Repaired(offered, had().minus(before).intersection(offered), hasMore);
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -197,12 +197,12 @@ public final class MissingInstances implements Need {
     }
 
     /** Returns how many instances were put back into the store since the start. */
-    public long healedInstances() {
-        return healer.healedInstances();
+    public long repairedInstances() {
+        return fetcher.repairedInstances();
     }
 
     /** Returns how many bytes were fetched for that. */
     public long fetchedBytes() {
-        return healer.fetchedBytes();
+        return fetcher.fetchedBytes();
     }
 }

@@ -104,7 +104,7 @@ public final class Scrubber implements Need {
 
     /** Returns how many damaged snapshots and checkpoints were found since the start. */
     public long damagedFiles() {
-        return store.healing().droppedSnapshots() + checkpoints.damagedFiles();
+        return store.repair().droppedSnapshots() + checkpoints.damagedFiles();
     }
 
     @Override
@@ -122,7 +122,7 @@ public final class Scrubber implements Need {
         long instance = begin();
         if (instance > 0) {
             unread = null;
-            LogTable.Checked checked = maintenance.call(() -> store.healing().check(instance));
+            LogTable.Checked checked = maintenance.call(() -> store.repair().check(instance));
             onRead(checked.covered().last(), checked.bytes());
         } else if (unread == null) {
             onRead(0, checkOtherFiles() + erasures.check());
@@ -144,9 +144,9 @@ public final class Scrubber implements Need {
     }
 
     private long checkOtherFiles() throws IOException, InterruptedException {
-        retention.mend();
+        retention.rewriteIfDamaged();
         store.repairIdentity();
-        return maintenance.call(store.healing()::checkOtherFiles);
+        return maintenance.call(store.repair()::checkOtherFiles);
     }
 
     private synchronized long begin() {

@@ -6,7 +6,7 @@ import io.synod.logging.ProgressLog;
 import io.synod.node.learner.checkpoint.CheckpointStore;
 import io.synod.node.learner.storage.DurableLearnerStore;
 import io.synod.node.learner.storage.KeptRetention;
-import io.synod.node.learner.storage.StoreHealing;
+import io.synod.node.learner.storage.StoreRepair;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.retention.Census;
@@ -26,7 +26,7 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         PeerHoldings holdings, Scrubber scrubber, @Nullable MissingCheckpoints fetcher, Repairer repairer,
         Scheduler scheduler) {
 
-    private static final Duration HEALING_MAX = Duration.ofSeconds(10);
+    private static final Duration REPAIR_MAX = Duration.ofSeconds(10);
 
     /** Reads all files on the caller's thread, and reports their damage as the scrub does. */
     public void checkAll() throws IOException, InterruptedException {
@@ -39,15 +39,15 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         long last = store.stored();
         for (long next = store.first(); next <= last;) {
             long instance = next;
-            next = Math.max(maintenance.call(() -> store.healing().check(instance)).covered().last() + 1,
+            next = Math.max(maintenance.call(() -> store.repair().check(instance)).covered().last() + 1,
                     store.first());
             progress.report("Has checked the store up to instance {} of {}", instance, last);
         }
-        var unusedBytes = maintenance.call(store.healing()::checkOtherFiles);
+        var unusedBytes = maintenance.call(store.repair()::checkOtherFiles);
         for (Checkpoint checkpoint : checkpoints.all()) {
             var unused = checkpoints.check(checkpoint);
         }
-        storage.files().mend();
+        storage.files().rewriteIfDamaged();
     }
 
     /** Has the scrub look for damage soon. */
@@ -61,7 +61,7 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
      *
      * @throws IOException if no snapshot lies after the last hole, so that a start on these files would end there
      */
-    public void awaitHealing() throws IOException, InterruptedException {
+    public void awaitRepairs() throws IOException, InterruptedException {
         DurableLearnerStore store = storage.store();
         if (store.failure() != null) {
             return;
@@ -69,23 +69,23 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         if (fetcher != null && !checkpoints.lostNames().isEmpty()) {
             var unused = fetcher.refresh(checkpoints.lostNames());
         }
-        repairer.await(() -> !isHealing(), HEALING_MAX);
+        repairer.await(() -> !isRepairing(), REPAIR_MAX);
         if (!holdings.census().returning().isEmpty()) {
             throw ProblemException.unavailable("this learner is still filling its store from a remnant");
         }
         InstanceRanges holes =
-                store.damage() == null ? InstanceRanges.NONE : maintenance.call(store.healing()::mendHoles);
+                store.damage() == null ? InstanceRanges.NONE : maintenance.call(store.repair()::rewriteDamagedFiles);
         if (!holes.isEmpty() && store.snapshots().stream().allMatch(snapshot -> snapshot < holes.last())) {
             throw new IOException("this learner cannot read " + holes.inWords() + ", and has no later snapshot yet");
         }
     }
 
-    private boolean isHealing() {
-        StoreHealing healing = storage.store().healing();
+    private boolean isRepairing() {
+        StoreRepair repair = storage.store().repair();
         Holding own = holdings.own();
         // What a peer has last said may end before a hole, so only a certain loss ends the wait early.
         Census census = holdings.census();
-        return healing.lacksSnapshot() || !healing.unexamined().isEmpty()
+        return repair.lacksSnapshot() || !repair.unexamined().isEmpty()
                 || !own.holes().minus(census.lost()).isEmpty()
                 || own.wantsEarlier() && census.readable().contains(own.first() - 1);
     }

@@ -83,7 +83,7 @@ public interface LogTable extends LogReader {
     void sortOutStrays() throws IOException;
 
     /** Replaces the damaged or missing files of some instances by files with the records that can still be read. */
-    void mend(Range instances) throws IOException, InterruptedException;
+    void rewriteDamaged(Range instances) throws IOException, InterruptedException;
 
     /**
      * Durably stores the records of instances that are missing, damaged or cut. Cut instances are kept only once a
@@ -91,7 +91,7 @@ public interface LogTable extends LogReader {
      *
      * @param instances consecutive instances in ascending order, none after the last committed one
      */
-    void fill(List<Delivered> instances) throws IOException, InterruptedException;
+    void insert(List<Delivered> instances) throws IOException, InterruptedException;
 
     /** Durably replaces the records of committed instances, except those that are cut. */
     void rewrite(List<Delivered> instances) throws IOException, InterruptedException;

@@ -57,7 +57,7 @@ record Rewrites(LogFiles files) {
     }
 
     /** Rewrites a segment if it is damaged. */
-    void mend(Segment segment) throws IOException {
+    void rewriteDamaged(Segment segment) throws IOException {
         SegmentScan scan = scan(segment);
         if (!scan.damage().isEmpty()) {
             logger.warn("A file is replaced by its readable records: {}", scan.damage());
@@ -128,7 +128,7 @@ record Rewrites(LogFiles files) {
         // The damaged bytes may be the last copy of their instances, and a failed read may succeed later (rule K13).
         if (!scan.damage().isEmpty() && (!lost.isEmpty() || scan.hasFailedRead()) && StoreFiles.exists(old.path())) {
             files.strays.keep(List.of(old.name()), files.state.identity, files.state.log,
- lost.isEmpty() ? 0 : lost.last());
+                    lost.isEmpty() ? 0 : lost.last());
         }
         StoreFiles.delete(old.path());
     }

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads single records of one file, which it opens on demand. Any thread may read. An interrupt closes a channel for all
- * threads, so a read opens the file again, and neither fails nor loses the interrupt (rule G7).
+ * Reads single records of one file, which it opens on demand. Any thread may read. An interrupt closes a channel for
+ * all threads, so a read opens the file again, and neither fails nor loses the interrupt (rule G7).
  */
 final class Segment {
 

@@ -188,7 +188,7 @@ public final class SegmentedLog implements LogTable {
     private void saveDetachedTail() throws IOException {
         LogFiles.Tail tail = files.tail;
         if (tail != null && Rewrites.isDetached(tail)) {
-            rewrites.mend(tail.segment());
+            rewrites.rewriteDamaged(tail.segment());
         }
     }
 
@@ -268,7 +268,7 @@ public final class SegmentedLog implements LogTable {
                 .minus(scan == null ? InstanceRanges.NONE : scan.places().instances());
         String damage = scan != null && Objects.equals(segment, segments.at(instance)) ? scan.damage() : "";
         if (!damage.isEmpty() && unreadable.isEmpty()) {
-            mend(new Range(instance, instance));
+            rewriteDamaged(new Range(instance, instance));
         }
         return new Checked(covered, scan == null ? 0 : scan.bytes(), unreadable,
                 damage.isEmpty() && !unreadable.isEmpty()
@@ -303,21 +303,21 @@ public final class SegmentedLog implements LogTable {
     }
 
     @Override
-    public void mend(Range instances) throws IOException, InterruptedException {
+    public void rewriteDamaged(Range instances) throws IOException, InterruptedException {
         long last = Math.min(instances.last(), files.last);
         for (long next = instances.first(); next <= last; next = segments.endAt(next) + 1) {
             long instance = next;
             step(() -> {
                 Segment segment = segments.at(instance);
                 if (segment != null) {
-                    rewrites.mend(segment);
+                    rewrites.rewriteDamaged(segment);
                 }
             });
         }
     }
 
     @Override
-    public void fill(List<Delivered> instances) throws IOException, InterruptedException {
+    public void insert(List<Delivered> instances) throws IOException, InterruptedException {
         put(instances, () -> 1);
     }
 

@@ -153,8 +153,8 @@ public final class CopyReader implements AutoCloseable {
     }
 
     /**
-     * Returns a readable snapshot of the learner's log; null for none. It is the newest that no erasure has yet to reach,
-     * or else the oldest, so that the learner meets the erasures after it again.
+     * Returns a readable snapshot of the learner's log; null for none. It is the newest that no erasure has yet to
+     * reach, or else the oldest, so that the learner meets the erasures after it again.
      */
     public synchronized @Nullable LearnerSnapshot snapshotToBeginAt() throws IOException {
         NavigableSet<Long> shared = loaded.snapshots().headMap(last, true).navigableKeySet();

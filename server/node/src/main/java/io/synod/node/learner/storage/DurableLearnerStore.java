@@ -53,8 +53,8 @@ import org.jspecify.annotations.Nullable;
  * at a time with one sync. Only a backup waits for these commits, so the thread leaves the disk to the acceptors for a
  * while after each commit. The instances that are delivered meanwhile form the next group.
  *
- * <p>After a failed commit the store commits nothing more, because the file contents that the system shows may not be on
- * the disk (rule S2). The next start writes those contents anew.
+ * <p>After a failed commit the store commits nothing more, because the file contents that the system shows may not be
+ * on the disk (rule S2). The next start writes those contents anew.
  */
 public final class DurableLearnerStore implements LearnerStore {
 
@@ -86,7 +86,7 @@ public final class DurableLearnerStore implements LearnerStore {
     private final AtomicLong awaitedInstance = new AtomicLong();
     private final KnownDamage damage = new KnownDamage(this::wake);
     private final StoredRecords records = new StoredRecords(damage);
-    private final StoreHealing healing;
+    private final StoreRepair repair;
     private final StoreWork work;
     private NavigableMap<Long, Bytes> unfinished = Collections.emptyNavigableMap();
 
@@ -137,7 +137,7 @@ public final class DurableLearnerStore implements LearnerStore {
         this.clock = new ClusterClock(scheduler);
         this.pacing = pacing;
         work = new StoreWork(records, change -> hand(change, 0), ended, scheduler);
-        healing = new StoreHealing(work, damage, this::extent);
+        repair = new StoreRepair(work, damage, this::extent);
         thread = scheduler.newThread("paxos-learner-storage", this::run);
     }
 
@@ -165,7 +165,7 @@ public final class DurableLearnerStore implements LearnerStore {
 
     private LogTable.Loaded load(StoreDirectory opened) throws IOException {
         notes = new StoreNotes(path, opened);
-        Remnants remnants = new Remnants(path, opened.identity(), damage, healing::onRemnant);
+        Remnants remnants = new Remnants(path, opened.identity(), damage, repair::onRemnant);
         LogTable segments = opener.open(opened.log(), opened.identity(), remnants);
         table = segments;
         records.open(segments);
@@ -488,8 +488,8 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     /** Returns what checks and fills this store. */
-    public StoreHealing healing() {
-        return healing;
+    public StoreRepair repair() {
+        return repair;
     }
 
     /** Writes the file of the store's identity anew if it is damaged. */

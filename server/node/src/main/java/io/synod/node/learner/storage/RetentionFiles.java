@@ -131,7 +131,7 @@ public final class RetentionFiles {
     }
 
     /** Writes the note again if it was damaged while the learner ran. */
-    public synchronized void mend() throws IOException {
+    public synchronized void rewriteIfDamaged() throws IOException {
         RetentionNote known = stored;
         try {
             var unused = checked(directory);

@@ -1,6 +1,5 @@
 package io.synod.node.learner.storage;
 
-import io.synod.storage.StoreUnusableException;
 import io.synod.file.StoreFiles;
 import io.synod.learner.output.LearnerStopped;
 import io.synod.learner.setup.StoreDamage;
@@ -9,6 +8,7 @@ import io.synod.logging.Logger;
 import io.synod.protocol.InstanceRanges;
 import io.synod.storage.HostErrors;
 import io.synod.storage.StoreDirectory;
+import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

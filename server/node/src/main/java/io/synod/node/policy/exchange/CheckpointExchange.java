@@ -171,7 +171,7 @@ public final class CheckpointExchange {
     }
 
     private boolean isLacked(Offer offer) {
-        if (own.isMendedBy(offer)) {
+        if (own.isRepairedBy(offer)) {
             return true;
         }
         String name = offer.name();
@@ -202,7 +202,7 @@ public final class CheckpointExchange {
             if (choice.peer.fetching() == null && underWay.add(offer.name())) {
                 choice.peer.beginFetch(offer);
                 effects.add(new ExchangeEffect.Fetch(choice.peer.address(), offer,
-                        !own.hasCopyBefore(offer) && !own.isMendedBy(offer)
+                        !own.hasCopyBefore(offer) && !own.isRepairedBy(offer)
                                 && offer.instance() <= own.instanceOf(offer.name())));
             }
         }

@@ -42,7 +42,7 @@ public record CheckpointHoldings(LogId log, int membership, long first, Map<Stri
     }
 
     /** Returns whether an offer makes up for a lost checkpoint. An earlier list of skipped commands does not. */
-    boolean isMendedBy(CheckpointExchange.Offer offer) {
+    boolean isRepairedBy(CheckpointExchange.Offer offer) {
         long own = instanceOf(offer.name());
         return lost.contains(offer.name()) && (offer.name().startsWith(ObjectLayout.SKIPS) ? offer.instance() >= own
                 : offer.instance() > own && follows(offer.instance()));

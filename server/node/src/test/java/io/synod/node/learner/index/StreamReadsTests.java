@@ -205,7 +205,8 @@ class StreamReadsTests {
         LongStream.rangeClosed(1, 600).forEach(at -> recent.add(at, List.of(Bytes.ofUtf8(at % 2 == 0 ? "a" : "b"))));
 
         var even = new TreeMap<Long, ValuePlaces>();
-        LongStream.rangeClosed(covered, 600).filter(at -> at % 2 == 0).forEach(at -> even.put(at, ValuePlaces.ANYWHERE));
+        LongStream.rangeClosed(covered, 600).filter(at -> at % 2 == 0)
+                .forEach(at -> even.put(at, ValuePlaces.ANYWHERE));
         for (long from : List.of(1L, covered + 1)) {
             assertThat(recent.candidates(StreamFilter.of(List.of("a")), from))
                     .isEqualTo(new IndexTable.Candidates(Math.max(from, covered), 601, even));

@@ -11,8 +11,8 @@ import static org.mockito.Mockito.when;
 
 import com.sun.net.httpserver.HttpServer;
 import io.synod.cluster.http.ServiceCalls;
-import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.LearnerPart;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Logs;

@@ -80,7 +80,7 @@ class BackupOffersTests {
     void aCopyIsHealedAndSummedAndGivesOnlyItsOwnFilesUntilItIsReleased() throws Exception {
         BackupManifest manifest = backups.take("one", false);
 
-        verify(inspection).awaitHealing();
+        verify(inspection).awaitRepairs();
         verify(checkpoints).linkForBackup(any(), anyLong());
         assertThat(manifest.files()).isNotEmpty().allSatisfy(file -> assertThat(file.sha256())
                 .isEqualTo(FileSum.of(Objects.requireNonNull(backups.file("one", file.path()))).sha256()));
@@ -155,7 +155,7 @@ class BackupOffersTests {
 
         InOrder order = inOrder(inspection);
         order.verify(inspection).checkAll();
-        order.verify(inspection).awaitHealing();
+        order.verify(inspection).awaitRepairs();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.synod.node.learner.storage;
 
-import io.synod.node.learner.segment.SegmentedLog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import io.synod.node.FileKind;
 import io.synod.node.Logged;
 import io.synod.node.UnfinishedFlush;
 import io.synod.node.learner.record.RecordDamagedException;
+import io.synod.node.learner.segment.SegmentedLog;
 import io.synod.protocol.InstanceRanges;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreUnusableException;

@@ -81,7 +81,7 @@ class LogChangesTests {
     void aBeginningThatIsTakenBackIsKeptAndCanBeRewritten() throws Exception {
         try (TableRig rig = filled()) {
             rig.commit(new LogChange.Cut(4));
-            rig.table.fill(rig.instances(3, 4));
+            rig.table.insert(rig.instances(3, 4));
             rig.commit(new LogChange.Prepended(3, 5, TableRig.MARK));
             rig.word = "rewritten";
             rig.table.rewrite(rig.instances(3, 5));

@@ -21,8 +21,8 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.storage.LearnerStore;
-import io.synod.node.learner.storage.StoreHealing;
-import io.synod.node.policy.repair.HealingStep;
+import io.synod.node.learner.storage.StoreRepair;
+import io.synod.node.policy.repair.FetchStep;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges.Range;
 import io.synod.protocol.LogId;
@@ -41,7 +41,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** What a learner writes when a lost instance returns after an erasure (rule E3). */
-class HealerTests {
+class RangeFetcherTests {
 
     private static final LogId LOG = new LogId(7);
     private static final SessionId SESSION = new SessionId(1, 3);
@@ -67,11 +67,11 @@ class HealerTests {
         return written.add(what + " " + instance + " " + new String(bytes.toByteArray(), ISO_8859_1).contains("stays"));
     }
 
-    private Healer healer() throws Exception {
+    private RangeFetcher fetcher() throws Exception {
         Maintenance maintenance = mock();
         when(maintenance.call(any())).then(call -> call.<Maintenance.Work<?>>getArgument(0).run());
-        StoreHealing healing = mock();
-        when(healing.fill(anyList())).then(_ -> written.add("fill"));
+        StoreRepair repair = mock();
+        when(repair.insert(anyList())).then(_ -> written.add("fill"));
         doAnswer(call -> {
             Delivered one = call.<List<Delivered>>getArgument(0).getFirst();
             return note("instance", one.instance(), one.batch());
@@ -84,7 +84,7 @@ class HealerTests {
         when(loop.call(any(), anyLong())).thenReturn(true);
         ErasureWalk walk =
                 new ErasureWalk(mock(RETURNS_DEEP_STUBS), loop, log, mock(), store, mock(), Scheduler.SYSTEM);
-        return new Healer(healing, maintenance, new PartEraser(walk, log, mock(), store), log, mock(),
+        return new RangeFetcher(repair, maintenance, new PartEraser(walk, log, mock(), store), log, mock(),
                 mock(RETURNS_DEEP_STUBS), LearnerSettings.Storing.MEMORY, () -> true, Scheduler.SYSTEM);
     }
 
@@ -109,7 +109,7 @@ class HealerTests {
         when(store.snapshotAtOrBelow(2)).thenReturn(before);
         when(store.snapshotAtOrBelow(4)).thenReturn(erased);
 
-        assertThat(healer().take(new HealingStep(new Range(5, 5), false), "a peer", (_, _) -> part)).isTrue();
+        assertThat(fetcher().take(new FetchStep(new Range(5, 5), false), "a peer", (_, _) -> part)).isTrue();
 
         assertThat(written).containsExactly("snapshot 4 true", "instance 3 true", "fill");
         var _ = verify(log, never()).unmasked(1);

@@ -35,13 +35,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hole is known for as long as its instances cannot be read, and only what is lacking is filled or dropped. */
 @Timeout(60)
-class StoreHealingTests {
+class StoreRepairTests {
 
     private final KnownDamage damage = new KnownDamage(() -> {});
     private final StoredRecords records = new StoredRecords(damage);
     private final List<LogChange> handed = new ArrayList<>();
     private TableRig rig;
-    private StoreHealing healing;
+    private StoreRepair repair;
 
     /** Opens a table with the instances 5 to 9, and snapshots at 4 and 7. */
     @BeforeEach
@@ -55,7 +55,7 @@ class StoreHealingTests {
         records.open(rig.table);
         records.begin(kept, Set.of(4L, 7L));
         StoreWork work = new StoreWork(records, this::hand, new CompletableFuture<>(), Scheduler.SYSTEM);
-        healing = new StoreHealing(work, damage, kept::extent);
+        repair = new StoreRepair(work, damage, kept::extent);
     }
 
     @AfterEach
@@ -82,17 +82,17 @@ class StoreHealingTests {
     void aCheckCorrectsTheHolesAndOnlyThoseAreFilled() throws Exception {
         rig.flip(rig.marker(8));
         damage.found(InstanceRanges.of(4, 6), "a passing error");
-        assertThat(healing.unexamined()).isEqualTo(InstanceRanges.of(5, 6));
-        assertThat(healing.lacksSnapshot()).isFalse();
+        assertThat(repair.unexamined()).isEqualTo(InstanceRanges.of(5, 6));
+        assertThat(repair.lacksSnapshot()).isFalse();
 
-        assertThat(healing.check(5).unreadable().contains(8)).isTrue();
-        assertThat(healing.unexamined()).isEqualTo(InstanceRanges.NONE);
-        assertThat(healing.lacksSnapshot()).isTrue();
-        assertThat(healing.mendHoles()).isEqualTo(InstanceRanges.of(8, 8));
+        assertThat(repair.check(5).unreadable().contains(8)).isTrue();
+        assertThat(repair.unexamined()).isEqualTo(InstanceRanges.NONE);
+        assertThat(repair.lacksSnapshot()).isTrue();
+        assertThat(repair.rewriteDamagedFiles()).isEqualTo(InstanceRanges.of(8, 8));
         assertThat(rig.table.read(8)).isEmpty();
 
-        assertThat(healing.fill(rig.instances(7, 8))).isFalse();
-        assertThat(healing.fill(rig.instances(8, 8))).isTrue();
+        assertThat(repair.insert(rig.instances(7, 8))).isFalse();
+        assertThat(repair.insert(rig.instances(8, 8))).isTrue();
         assertThat(damage.get()).isNull();
         rig.requireRecords(5, 9);
     }
@@ -101,8 +101,8 @@ class StoreHealingTests {
     void anErasureGetsAnInstanceOrItsDamagedBytesLeaveTheLog() throws Exception {
         rig.flip(rig.marker(8));
 
-        assertThat(healing.readOrDrop(7)).isEqualTo(rig.instances(7, 7).getFirst());
-        assertThat(healing.readOrDrop(8)).isNull();
+        assertThat(repair.readOrDrop(7)).isEqualTo(rig.instances(7, 7).getFirst());
+        assertThat(repair.readOrDrop(8)).isNull();
         assertThat(FileSearch.holding(rig.directory, rig.marker(8))).isEmpty();
     }
 
@@ -119,7 +119,7 @@ class StoreHealingTests {
         }
         records.open(rig.table);
 
-        assertThat(healing.readOrDrop(6)).isNull();
+        assertThat(repair.readOrDrop(6)).isNull();
         assertThat(FileSearch.holding(rig.directory, rig.marker(6))).isEmpty();
     }
 
@@ -127,7 +127,7 @@ class StoreHealingTests {
     void aRemnantAnswersForTheDamagedEndOfItsSegment() throws Exception {
         rig.flip(rig.marker(9));
 
-        assertThat(healing.readOrDrop(9)).isNull();
+        assertThat(repair.readOrDrop(9)).isNull();
 
         try (LogCopy remnant = SegmentedCopy.open(rig.remnants.getFirst())) {
             assertThat(remnant.load().last()).isEqualTo(9);
@@ -136,11 +136,11 @@ class StoreHealingTests {
 
     @Test
     void theLogGrowsBackwardsOnlyByAdjoiningInstancesAndKnownHoles() throws Exception {
-        assertThat(healing.fill(rig.instances(2, 3))).isFalse();
-        assertThat(healing.prependHole(new Range(2, 3))).isFalse();
+        assertThat(repair.insert(rig.instances(2, 3))).isFalse();
+        assertThat(repair.prependHole(new Range(2, 3))).isFalse();
 
-        assertThat(healing.fill(rig.instances(3, 4))).isTrue();
-        assertThat(healing.prependHole(new Range(1, 2))).isTrue();
+        assertThat(repair.insert(rig.instances(3, 4))).isTrue();
+        assertThat(repair.prependHole(new Range(1, 2))).isTrue();
 
         rig.requireRecords(3, 9);
         assertThat(damage.holes()).isEqualTo(InstanceRanges.of(1, 2));
@@ -152,13 +152,13 @@ class StoreHealingTests {
     void onlyADamagedSnapshotIsDroppedAndANewOneIsDue() throws Exception {
         rig.flip("<snapshot 7>");
         damage.doubtSnapshots(true);
-        assertThat(healing.isSnapshotDoubted()).isTrue();
+        assertThat(repair.isSnapshotDoubted()).isTrue();
 
-        var _ = healing.checkOtherFiles();
+        var _ = repair.checkOtherFiles();
 
         assertThat(records.snapshots()).containsExactly(4L);
-        assertThat(healing.lacksSnapshot()).isTrue();
-        assertThat(healing.isSnapshotDoubted()).isFalse();
+        assertThat(repair.lacksSnapshot()).isTrue();
+        assertThat(repair.isSnapshotDoubted()).isFalse();
     }
 
     @Test
@@ -169,17 +169,17 @@ class StoreHealingTests {
         records.open(table);
         damage.found(InstanceRanges.of(5, 7), "a read has failed");
 
-        var _ = healing.check(5);
+        var _ = repair.check(5);
 
         assertThat(damage.get()).isEqualTo(new StoreDamage(6, 7, "a read has failed"));
-        assertThat(healing.unexamined()).isEqualTo(InstanceRanges.NONE);
+        assertThat(repair.unexamined()).isEqualTo(InstanceRanges.NONE);
     }
 
     @Test
     void earlierInstancesAreAsOldAsTheirFirstTimestamp() throws Exception {
         Delivered stamped = new Delivered(4, new EntryWriter(64).timestamp(7_000).take(), List.of());
 
-        assertThat(healing.fill(List.of(new Delivered(3, StoreRig.batch(3, 1), List.of()), stamped))).isTrue();
+        assertThat(repair.insert(List.of(new Delivered(3, StoreRig.batch(3, 1), List.of()), stamped))).isTrue();
 
         rig.restart();
         assertThat(rig.loaded.marks().firstEntry().getValue().timeMillis()).isEqualTo(7_000);
@@ -189,7 +189,7 @@ class StoreHealingTests {
     void aCommitThatIsUnderWayDeletesNoInstanceThatIsPutBack() throws Exception {
         handed.add(new LogChange.Cut(4));
 
-        assertThat(healing.fill(rig.instances(3, 4))).isTrue();
+        assertThat(repair.insert(rig.instances(3, 4))).isTrue();
         rig.requireRecords(3, 9);
     }
 
@@ -198,7 +198,7 @@ class StoreHealingTests {
         rig.commit(new LogChange.SnapshotDropped(4));
         handed.add(new LogChange.SnapshotDropped(4));
 
-        var _ = healing.checkOtherFiles();
-        assertThat(healing.droppedSnapshots()).isZero();
+        var _ = repair.checkOtherFiles();
+        assertThat(repair.droppedSnapshots()).isZero();
     }
 }

@@ -7,8 +7,8 @@ import io.synod.logging.ProgressLog;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.record.LogPart;
-import io.synod.node.learner.storage.StoreHealing;
-import io.synod.node.policy.repair.HealingStep;
+import io.synod.node.learner.storage.StoreRepair;
+import io.synod.node.policy.repair.FetchStep;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
 import io.synod.retention.Holding;
@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the {@linkplain HealingStep steps} that make a learner's stored log whole (rule K9). Thread-safe. */
-public final class Healer {
+/** Carries out the {@linkplain FetchStep steps} that make a learner's stored log whole (rule K9). Thread-safe. */
+public final class RangeFetcher {
 
     /** Reads the end of a range at a source. */
     @FunctionalInterface
@@ -28,9 +28,9 @@ public final class Healer {
         LogPart read(Range range, long bytesMax) throws IOException;
     }
 
-    private static final Logger logger = Logger.of(Healer.class);
+    private static final Logger logger = Logger.of(RangeFetcher.class);
 
-    private final StoreHealing store;
+    private final StoreRepair store;
     private final Maintenance maintenance;
     private final PartEraser erasures;
     private final DeliveredLog log;
@@ -44,7 +44,8 @@ public final class Healer {
     private final ProgressLog growing;
 
     /** @param mayGrow says whether the learner knows its limits, and has room for earlier instances */
-    public Healer(StoreHealing store, Maintenance maintenance, PartEraser erasures, DeliveredLog log, StreamIndex index,
+    public RangeFetcher(StoreRepair store, Maintenance maintenance, PartEraser erasures, DeliveredLog log,
+            StreamIndex index,
             PeerHoldings holdings, LearnerSettings.Storing storing, BooleanSupplier mayGrow, Scheduler scheduler) {
         this.store = store;
         this.log = log;
@@ -59,26 +60,26 @@ public final class Healer {
 
     /** Returns what a source can do for the store now; null for nothing. */
     @Nullable
-    HealingStep next(Holding source) {
+    FetchStep next(Holding source) {
         Holding own = holdings.own();
         if (log.availability().isSuspect() || own.holes().isEmpty() && !own.wantsEarlier()) {
             return null;
         }
         // A step is no longer than the distance of two snapshots, so retention does not drop it again at once.
-        return HealingStep.next(own, own.first() > source.first() && mayGrow.getAsBoolean(), source,
+        return FetchStep.next(own, own.first() > source.first() && mayGrow.getAsBoolean(), source,
                 holdings.census().readable(), storing.snapshotInstances());
     }
 
     /** As {@link #next}, for a copy. A copy never grows, so what lies between its end and the store is a hole in it. */
     @Nullable
-    HealingStep nextFromCopy(Holding copy) {
+    FetchStep nextFromCopy(Holding copy) {
         InstanceRanges gap = InstanceRanges.of(copy.last() + 1, holdings.own().first() - 1);
         return next(gap.isEmpty() || copy.sound().isEmpty() ? copy
                 : Holding.onDisk(copy.first(), gap.last(), copy.holes().union(gap), copy.limits()));
     }
 
     /** Carries out a step, and returns whether the store has changed. */
-    boolean take(HealingStep step, String name, Source source) throws IOException, InterruptedException {
+    boolean take(FetchStep step, String name, Source source) throws IOException, InterruptedException {
         LogPart part = step.isHole() ? new LogPart(List.of(), 0) : source.read(step.range(), storing.snapshotBytes());
         bytes.addAndGet(part.bytes());
         return maintenance.call(() -> {
@@ -87,7 +88,7 @@ public final class Healer {
                 index.onGrowing();
             }
             boolean isStored = step.isHole() ? store.prependHole(step.range())
-                    : !part.instances().isEmpty() && fill(erasures.cleaned(part));
+                    : !part.instances().isEmpty() && insert(erasures.cleaned(part));
             if (isStored) {
                 log.forgetCachedStreams();
                 instances.addAndGet(part.instances().size());
@@ -98,12 +99,12 @@ public final class Healer {
         });
     }
 
-    private boolean fill(List<Delivered> part) throws IOException, InterruptedException {
+    private boolean insert(List<Delivered> part) throws IOException, InterruptedException {
         // The copies come first, since nothing would look for them again after a crash.
         if (log.erasures().hasAnyFrom(1)) {
             erasures.putBackCopiesOf(part);
         }
-        return store.fill(part);
+        return store.insert(part);
     }
 
     /** Returns whether the store has some instances. It reads them, since it may have damage that nobody has met. */
@@ -132,7 +133,7 @@ public final class Healer {
         }
     }
 
-    long healedInstances() {
+    long repairedInstances() {
         return instances.get();
     }
 

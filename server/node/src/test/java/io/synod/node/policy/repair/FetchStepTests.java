@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Rule K9. */
-class HealingStepTests {
+class FetchStepTests {
 
-    private static @Nullable HealingStep next(Holding own, Holding source) {
-        return HealingStep.next(own, true, source, InstanceRanges.NONE, 10);
+    private static @Nullable FetchStep next(Holding own, Holding source) {
+        return FetchStep.next(own, true, source, InstanceRanges.NONE, 10);
     }
 
-    private static HealingStep fetch(long first, long last) {
-        return new HealingStep(new Range(first, last), false);
+    private static FetchStep fetch(long first, long last) {
+        return new FetchStep(new Range(first, last), false);
     }
 
     @Test
@@ -35,13 +35,13 @@ class HealingStepTests {
         assertThat(next(from(51), from(45))).isEqualTo(fetch(45, 50));
         assertThat(next(from(81, UNLIMITED, 20), from(1))).isNull();
         assertThat(next(from(56, 50, 50), from(51, 50, 50))).isNull();
-        assertThat(HealingStep.next(from(51), false, from(1), InstanceRanges.NONE, 10)).isNull();
+        assertThat(FetchStep.next(from(51), false, from(1), InstanceRanges.NONE, 10)).isNull();
     }
 
     @Test
     void onlyAHoleThatNobodyFillsIsTakenOver() {
-        assertThat(next(from(51), without("48-55"))).isEqualTo(new HealingStep(new Range(48, 50), true));
-        assertThat(HealingStep.next(from(51), true, without("48-55"), InstanceRanges.of(50, 60), 10)).isNull();
+        assertThat(next(from(51), without("48-55"))).isEqualTo(new FetchStep(new Range(48, 50), true));
+        assertThat(FetchStep.next(from(51), true, without("48-55"), InstanceRanges.of(50, 60), 10)).isNull();
         assertThat(next(from(51), Holding.onDisk(1, 10, InstanceRanges.NONE, Retention.ALL))).isNull();
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Checks a durable store, and puts back what it lacks. Any thread may ask what is due. The methods that can be
  * interrupted are for one thread at a time, and not while an erasure rewrites or purges the store.
  */
-public final class StoreHealing {
+public final class StoreRepair {
 
     private static final Logger log = Logger.of(DurableLearnerStore.class);
 
@@ -33,7 +33,7 @@ public final class StoreHealing {
     private final AtomicLong droppedSnapshots = new AtomicLong();
     private final AtomicLong remnantsMade = new AtomicLong();
 
-    StoreHealing(StoreWork work, KnownDamage damage, Supplier<LogExtent> extent) {
+    StoreRepair(StoreWork work, KnownDamage damage, Supplier<LogExtent> extent) {
         this.work = work;
         this.records = work.records();
         this.damage = damage;
@@ -118,9 +118,9 @@ public final class StoreHealing {
     }
 
     /** Replaces the files that have confirmed holes by sound ones, which can be copied. Returns all holes. */
-    public InstanceRanges mendHoles() throws IOException, InterruptedException {
+    public InstanceRanges rewriteDamagedFiles() throws IOException, InterruptedException {
         for (Range hole : damage.holes().minus(damage.unexamined()).ranges()) {
-            work.change(table -> table.mend(hole));
+            work.change(table -> table.rewriteDamaged(hole));
         }
         return damage.holes();
     }
@@ -153,7 +153,7 @@ public final class StoreHealing {
             } catch (ResourceExhaustedException e) {
                 throw e;
             } catch (IOException e) {
-                table.mend(new Range(instance, instance));
+                table.rewriteDamaged(new Range(instance, instance));
                 outcome.add(records.load(instance));
             }
         });
@@ -166,12 +166,12 @@ public final class StoreHealing {
      * @param instances consecutive instances in ascending order, without any value that is erased
      * @return false if the store has changed meanwhile, so that they are no longer lacked or no longer adjoin it
      */
-    public boolean fill(List<Delivered> instances) throws IOException, InterruptedException {
+    public boolean insert(List<Delivered> instances) throws IOException, InterruptedException {
         Range range = new Range(instances.getFirst().instance(), instances.getLast().instance());
         if (range.last() + 1 == records.first()) {
             // The commit that has last cut the log may still be deleting the files of these instances.
             work.awaitCommits();
-            work.change(table -> table.fill(instances));
+            work.change(table -> table.insert(instances));
             long millis = instances.stream().mapToLong(one -> LogEntry.Timestamp.of(one.batch()))
                     .filter(stamp -> stamp != LogEntry.Timestamp.NONE).findFirst().orElse(Long.MAX_VALUE);
             return prepend(range, new Mark(millis, instances.stream().mapToLong(LogRecords::length).sum()));
@@ -179,12 +179,12 @@ public final class StoreHealing {
         if (!InstanceRanges.of(range).minus(damage.holes()).isEmpty()) {
             return false;
         }
-        work.change(table -> table.fill(instances));
+        work.change(table -> table.insert(instances));
         damage.closed(InstanceRanges.of(range));
         return true;
     }
 
-    /** Lets the log begin with a hole right before its first instance; otherwise as {@link #fill}. */
+    /** Lets the log begin with a hole right before its first instance; otherwise as {@link #insert}. */
     public boolean prependHole(Range range) throws IOException, InterruptedException {
         if (range.last() + 1 != records.first()) {
             return false;

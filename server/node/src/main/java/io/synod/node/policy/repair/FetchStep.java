@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     them as a hole, so that it can name them to readers, and can reach what lies before them
  */
 @Deterministic
-public record HealingStep(Range range, boolean isHole) {
+public record FetchStep(Range range, boolean isHole) {
 
     /**
      * Returns the next step; null if the source has nothing for the learner.
@@ -24,7 +24,7 @@ public record HealingStep(Range range, boolean isHole) {
      * @param elsewhere the instances that other sources give
      * @param instancesMax how many instances are fetched in one step at most
      */
-    public static @Nullable HealingStep next(Holding own, boolean mayGrow, Holding source, InstanceRanges elsewhere,
+    public static @Nullable FetchStep next(Holding own, boolean mayGrow, Holding source, InstanceRanges elsewhere,
             long instancesMax) {
         InstanceRanges given = source.readable();
         InstanceRanges filling = own.holes().intersection(given);
@@ -39,11 +39,11 @@ public record HealingStep(Range range, boolean isHole) {
             return fetch(given, before, instancesMax);
         }
         InstanceRanges nowhere = source.holes().minus(elsewhere);
-        return nowhere.contains(before) ? new HealingStep(new Range(nowhere.around(before).first(), before), true)
+        return nowhere.contains(before) ? new FetchStep(new Range(nowhere.around(before).first(), before), true)
                 : null;
     }
 
-    private static HealingStep fetch(InstanceRanges given, long last, long instancesMax) {
-        return new HealingStep(new Range(Math.max(given.around(last).first(), last - instancesMax + 1), last), false);
+    private static FetchStep fetch(InstanceRanges given, long last, long instancesMax) {
+        return new FetchStep(new Range(Math.max(given.around(last).first(), last - instancesMax + 1), last), false);
     }
 }
