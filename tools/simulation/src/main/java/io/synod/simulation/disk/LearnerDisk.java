@@ -63,6 +63,7 @@ public final class LearnerDisk {
     /** The logs of the remnants, by directory. */
     private final Map<Path, StoredLog> remnants = new TreeMap<>();
     private boolean hasNewRemnant;
+    private boolean isOfAnotherLog;
 
     /** Whether the next commit may also mend what a fault has done, or drop what a start could not read. */
     private boolean mayCommitMend;
@@ -136,6 +137,7 @@ public final class LearnerDisk {
 
     /** Fills an empty disk with a learner's store that has some instances of a log that no cluster of this run has. */
     public void fillWith(StoreIdentity identity, LogId other, int instances) {
+        isOfAnotherLog = true;
         RecordWindow window = new RecordWindow(1, instances, Long.MAX_VALUE);
         List<LogChange> changes = new ArrayList<>();
         for (long instance = 1; instance <= instances; instance++) {
@@ -307,6 +309,11 @@ public final class LearnerDisk {
             fileSystem.heal();
             fileSystem.setFreeBytes(SimulatedFileSystem.UNLIMITED_BYTES);
         }
+    }
+
+    /** Returns whether the disk was {@linkplain #fillWith filled} with a log that the checkers do not know. */
+    public boolean isOfAnotherLog() {
+        return isOfAnotherLog;
     }
 
     /** Runs a start in which the power or the disk fails. Its process is killed, or loses its power. */

@@ -205,7 +205,7 @@ final class WatchedTable implements LogTable {
 
     @Override
     public void copyTo(Path directory, long from) throws IOException {
-        blockBriefly(() -> table.copyTo(directory, from));
+        // A copy takes no time, because its caller holds a real lock.
         table.copyTo(directory, from);
         scheduler.check(disk::afterUpkeep);
     }

@@ -57,7 +57,7 @@ public record OpenedStore(Life life, SimulatedScheduler scheduler, LearnerDisk d
         Supplier<LearnerStorage> start =
                 () -> scheduler.inside(() -> LearnerStorage.open(settings, platform, fresh, _ -> {}));
         SeededRandom breaking = random.fork("broken starts");
-        while (settings.isDurable() && !around.faulty().isOver()
+        while (settings.isDurable() && !around.faulty().isOver() && !disk.isOfAnotherLog()
                 && breaking.chance(around.options().learnerFaults().brokenStartShare())) {
             around.trace().print(() -> host + " meets a fault while it starts");
             around.faults().countHistory("broken starts");

@@ -1,5 +1,6 @@
 package io.synod.simulation.segment;
 
+import java.nio.file.StandardCopyOption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -105,6 +106,19 @@ public class RealFilesTests {
             case "copy" -> assertThat(ModelledLog.contentOf(log.copy(1))).isEqualTo(log.model);
             default -> log.table.close();
         }
+
+        assertThat(ModelledLog.contentOf(log.directory)).isEqualTo(log.model);
+        log.table.close();
+    }
+
+    @Test
+    void theGrowingSegmentIsSavedAfterACopyHasReplacedIt(@TempDir Path volume)
+            throws IOException, InterruptedException {
+        ModelledLog log = withTenInstances(volume);
+        Path growing = log.segments().getLast();
+        Files.move(Files.copy(growing, volume.resolve("copy")), growing, StandardCopyOption.REPLACE_EXISTING);
+
+        log.append(1);
 
         assertThat(ModelledLog.contentOf(log.directory)).isEqualTo(log.model);
         log.table.close();

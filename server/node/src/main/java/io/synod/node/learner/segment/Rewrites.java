@@ -44,11 +44,7 @@ record Rewrites(LogFiles files) {
 
     /** Returns whether appends would go to a file that the next start does not find. */
     static boolean isDetached(LogFiles.Tail tail) throws IOException {
-        try {
-            return Files.size(tail.segment().path()) != tail.writer().bytes();
-        } catch (NoSuchFileException e) {
-            return true;
-        }
+        return !tail.writer().isAt(tail.segment().path());
     }
 
     /** Returns the kept instances for which a segment answers. */

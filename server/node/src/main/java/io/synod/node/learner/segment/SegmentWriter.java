@@ -1,5 +1,9 @@
 package io.synod.node.learner.segment;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.attribute.BasicFileAttributes;
 import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +20,9 @@ final class SegmentWriter implements AutoCloseable {
 
     private final SegmentFormat format;
     private final FileChannel channel;
+
+    /** Tells the open file from a copy of it, where the system can. */
+    private final @Nullable Object fileKey;
     private final ByteBuffer buffer;
     private final Places places;
     private final CRC32C crc = new CRC32C();
@@ -31,6 +38,12 @@ final class SegmentWriter implements AutoCloseable {
         this.format = format;
         this.channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ,
                 StandardOpenOption.WRITE);
+        try {
+            this.fileKey = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+        } catch (IOException e) {
+            Segment.close(channel);
+            throw e;
+        }
         this.buffer = buffer;
         this.places = places;
         this.written = offset;
@@ -46,6 +59,16 @@ final class SegmentWriter implements AutoCloseable {
 
     Places places() {
         return places;
+    }
+
+    /** Returns whether a path names the open file, and nobody else has changed that file's size. */
+    boolean isAt(Path path) throws IOException {
+        try {
+            BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class);
+            return found.size() == bytes() && Objects.equals(found.fileKey(), fileKey);
+        } catch (NoSuchFileException e) {
+            return false;
+        }
     }
 
     /** Returns the size that the file has after the next sync. */
