@@ -198,7 +198,7 @@ final class ErasureOperator implements ClusterListener {
 
     /** Kills a learner between its erasure and the move of the mark, which is then left to the others (rule E13). */
     private void kill(Host host) {
-        if (!isHealed && host.isUp()) {
+        if (!isHealed && host.isUp() && (!host.isForgetful() || cluster.mayForget(host))) {
             around.faults().commands.merge("killed in an erasure", 1L, Long::sum);
             cluster.crash(host, false, kills.logBetween(KILL_NANOS_MAX, DEADLINE_NANOS));
         }

@@ -237,8 +237,11 @@ public final class StoredLog {
         }
         isStateStruck |= name.startsWith("state");
         read(name.startsWith("state") ? ALL : hit.union(changed(Set.of())), damagedSnapshots);
-        before.keySet().retainAll(instances.keySet());
-        promised.putAll(before);
+        // A file that was put back may show the struck records, although the running table has replaced that file.
+        if (!hasStrays) {
+            before.keySet().retainAll(instances.keySet());
+            promised.putAll(before);
+        }
     }
 
     /** Reads all files anew. */

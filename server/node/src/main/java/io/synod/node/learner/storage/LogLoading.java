@@ -144,7 +144,11 @@ record LogLoading(Path path, StoreDirectory opened, LogTable table, Remnants rem
     private long lastReadable(long base, long last) throws ResourceExhaustedException {
         for (long instance = base + 1; instance <= last; instance++) {
             try {
-                var unused = LogRecords.read(instance, table.read(instance));
+                byte[] record = table.read(instance);
+                if (record.length == 0) {
+                    throw new IOException("no file has it");
+                }
+                var unused = LogRecords.read(instance, record);
             } catch (ResourceExhaustedException e) {
                 throw e;
             } catch (IOException | IllegalArgumentException e) {
