@@ -65,6 +65,9 @@ public final class CompletionCheck implements ClusterListener {
         if (learner == null || checker.isLeftBehind(host.id()) || checker.isElsewhere(host.id())) {
             return;
         }
+        if (cluster.learnerStores().noteReplayOfOldFile(host.id(), erasedBytes.forbiddenThrough(host.id()))) {
+            erasedBytes.forget(host.id());
+        }
         long before = completed.getOrDefault(host.index(), 0L);
         if (before > 0 && !learner.erasureProgress(before, host.localNanos()).complete()) {
             completed.remove(host.index());

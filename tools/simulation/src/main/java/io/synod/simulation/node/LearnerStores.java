@@ -400,6 +400,19 @@ public final class LearnerStores {
                 && service.log().logId().equals(checker.logId())).toList();
     }
 
+    /**
+     * Lets a learner count as emptied if it has gone back before an erasure, and has a file that an operator has put
+     * back. It replays that file as it would an old backup, and erases again. Returns whether that is so.
+     */
+    public boolean noteReplayOfOldFile(int learner, long erasure) {
+        LearnerDisk disk = disks[learner];
+        if (disk == null || disk.table().last() >= erasure || disk.files().stream().noneMatch(disk.faults()::isStray)) {
+            return false;
+        }
+        emptiedAt[learner] = checker.log().decided().watermark();
+        return true;
+    }
+
     /** Whether a learner has started with an empty store since an instance was decided. */
     public boolean wasEmptiedSince(int learner, long instance) {
         return emptiedAt[learner] >= instance;

@@ -65,8 +65,8 @@ final class KeyTable {
     private record Entry(Digest key, long instance, int ordinal) {}
 
     final LogId log;
-    /** The first instance if the learner lacked the earlier ones, and otherwise 0. */
-    final long cutAt;
+    /** The first instance if the learner lacked or has dropped the earlier ones, and otherwise 0. */
+    volatile long cutAt;
     /** The first instance that could not be read; 0 if there is none. */
     volatile long hole;
 
@@ -160,6 +160,10 @@ final class KeyTable {
         while (segments.stream().skip(1)
                 .anyMatch(later -> later.first <= retainedFrom || millis - later.millis > windowMillis)) {
             segments.removeFirst();
+            if (segments.stream().noneMatch(later -> millis - later.millis > windowMillis)) {
+                // These keys are needed again if the learner takes the beginning of the log back.
+                cutAt = Math.max(cutAt, segments.getFirst().first);
+            }
             byte[] end = key(segments.getFirst().first, 0).array();
             engine.deleteRange(key(0, 0).array(), end);
             engine.reclaim(key(0, 0).array(), end);

@@ -1,19 +1,19 @@
 package io.synod.node.learner.segment;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.attribute.BasicFileAttributes;
 import io.synod.file.StoreFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** Appends records to one file. One thread at a time uses it, and an interrupt of that thread closes the file. */
 final class SegmentWriter implements AutoCloseable {
