@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Divides the limit on a process's open files between HTTP connections and the stores, since a store that cannot open a
- * file for a commit fails for good.
+ * file for a commit stops until a restart.
  */
 public record FileBudget(long limit) {
 

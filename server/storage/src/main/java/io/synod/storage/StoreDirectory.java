@@ -74,7 +74,6 @@ public final class StoreDirectory implements AutoCloseable {
     public static final String LOG = "log";
 
     private static final String WAL = "wal";
-    private static final String TOO_MANY_FILES = "Too many open files";
     /** The lock lies behind the holder's name, because Windows lets no other process read locked bytes. */
     private static final int NAME_BYTES_MAX = 64;
 
@@ -134,17 +133,9 @@ public final class StoreDirectory implements AutoCloseable {
         return unusable(path, identity, cause);
     }
 
-    private static StoreUnusableException unusable(Path path, StoreIdentity identity, IOException cause) {
-        if (cause.toString().contains(TOO_MANY_FILES)) {
-            return lacksFiles(path, cause.toString(), cause);
-        }
-        return new StoreUnusableException("the store in " + path + " cannot be used: " + cause + "; "
-                + property(identity) + " names the directory", cause);
-    }
-
-    private static StoreUnusableException lacksFiles(Path path, String what, @Nullable Throwable cause) {
-        return new StoreUnusableException("the store in " + path + " cannot be opened: " + what
-                + "; raise the limit of open files, and start again", cause);
+    private static StoreUnusableException unusable(Path path, StoreIdentity identity, Throwable cause) {
+        return new StoreUnusableException("the store in " + path + " (" + property(identity) + ") cannot be used: "
+                + HostErrors.explain(path, cause), cause);
     }
 
     /** Loads RocksDB, for which an acceptor has no use but to read a store of an earlier format. */
@@ -254,7 +245,7 @@ public final class StoreDirectory implements AutoCloseable {
 
     /**
      * Returns the exception for a store that has lost durable data and must not be used. If the store could not be read
-     * only because of too many open files, the exception says that instead. No file is changed.
+     * only because of an error of the host, the exception says that instead. No file is changed.
      */
     public StoreUnusableException damaged(String what, @Nullable Throwable cause) {
         return damaged(path, identity, what, cause);
@@ -262,24 +253,25 @@ public final class StoreDirectory implements AutoCloseable {
 
     private static StoreUnusableException damaged(Path path, StoreIdentity identity, String what,
             @Nullable Throwable cause) {
-        if (what.contains(TOO_MANY_FILES)) {
-            return lacksFiles(path, what, cause);
+        if (cause != null && HostErrors.isOfTheHost(cause)) {
+            return unusable(path, identity, cause);
         }
         String advised = what + " (if a file is only missing, put it back and start again)";
         // A learner repairs what it can by itself, but a replica's acceptor waits for its operator.
         String damage = "the store in " + path + " is damaged: "
                 + (identity.role() == RoleType.ACCEPTOR ? advised : what);
         return new StoreUnusableException("the store in " + path + " is damaged, and what is left of it is not used: "
-                + advised + wayBack(identity), ReadFailures.isOfTheHost(cause) ? null : damage, cause);
+                + advised + wayBack(identity), damage, cause);
     }
 
     /** Returns the advice for an operator whose store is damaged, to be appended to the description of the damage. */
     static String wayBack(StoreIdentity identity) {
         return switch (identity.role()) {
-            case ACCEPTOR -> "; keep it, start the acceptor on an empty directory, and bring it back with"
-                    + " ./synod rejoin acceptor " + identity.id();
+            case ACCEPTOR -> "; keep it, and start the acceptor on an empty directory. If the other acceptors are a"
+                    + " quorum, synod rejoin acceptor " + identity.id() + " brings it back. Otherwise recover the log";
             case LEARNER ->
-                    "; keep it, and start the learner on an empty directory: it takes the log from another learner";
+                    "; keep it, and start the learner on an empty directory: it takes the log from another learner,"
+                            + " or from this directory by synod repair --from";
             case PROPOSER, CLIENT -> "";
         };
     }

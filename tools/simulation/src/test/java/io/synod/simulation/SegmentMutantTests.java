@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Each way of breaking a rule of the learner's segments, from G1 on, is caught by a sweep or by a test. */
 @Tag("slow")
 @Isolated("a mutant changes a class for the whole JVM")
+@SuppressWarnings("JUnitMethodInvoked") // each mutant names the test that must fail with it
 class SegmentMutantTests {
 
     private static final String PACKAGE = "io.synod.node.learner.segment.";

@@ -20,7 +20,6 @@ import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.StreamChecks;
 import io.synod.node.reading.StreamErasures;
 import io.synod.node.reading.StreamPages;
-import io.synod.node.reading.subscription.Subscription;
 import io.synod.protocol.Digest;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;

@@ -5,7 +5,6 @@ import io.synod.storage.EngineFiles;
 import io.synod.storage.EngineVersion;
 import io.synod.storage.FileBudget;
 import io.synod.storage.NativeCode;
-import io.synod.storage.ReadFailures;
 import io.synod.storage.ResourceExhaustedException;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;

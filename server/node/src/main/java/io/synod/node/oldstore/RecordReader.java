@@ -1,7 +1,6 @@
 package io.synod.node.oldstore;
 
 import io.synod.storage.EngineVersion;
-import io.synod.storage.ReadFailures;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -317,7 +318,7 @@ public final class LearnerDisk {
     }
 
     /** Runs a start in which the power or the disk fails. Its process is killed, or loses its power. */
-    public void breakStart(Runnable start, SeededRandom random) {
+    public void breakStart(Supplier<?> start, SeededRandom random) {
         boolean wasFull = isFull();
         // A start that fails on a full disk waits for room, in real time.
         setFull(false);
@@ -328,7 +329,7 @@ public final class LearnerDisk {
         }
         isArmed = true;
         try {
-            start.run();
+            var _ = start.get();
         } catch (StoreUnusableException | UncheckedIOException _) {
             // The next start must do without what this one has left undone.
         }

@@ -306,7 +306,7 @@ public final class StoredLog {
 
     private void read(InstanceRanges wanted, Set<Long> wantedSnapshots) {
         seen = segments();
-        hasState = LearnerDisk.read(() -> SegmentedLog.identityIn(directory)) != null;
+        hasState = LearnerDisk.read(() -> SegmentedLog.identityIn(directory) != null);
         if (!hasState && isStateStruck) {
             promised.clear();
         }

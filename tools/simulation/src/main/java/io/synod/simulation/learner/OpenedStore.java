@@ -61,7 +61,7 @@ public record OpenedStore(Life life, SimulatedScheduler scheduler, LearnerDisk d
                 && breaking.chance(around.options().learnerFaults().brokenStartShare())) {
             around.trace().print(() -> host + " meets a fault while it starts");
             around.faults().countHistory("broken starts");
-            disk.breakStart(start::get, breaking);
+            disk.breakStart(start, breaking);
         }
         LearnerStorage storage = start.get();
         // The store finds damage among the instances after its snapshot only when they are replayed.

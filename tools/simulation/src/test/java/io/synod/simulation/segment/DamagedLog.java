@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** A killed log with two full segments, a growing one that only the mark covers, and two snapshots. */
@@ -95,7 +96,7 @@ final class DamagedLog {
         }
     }
 
-    private void heal(InstanceRanges lost, TreeSet<Long> lostSnapshots) throws IOException, InterruptedException {
+    private void heal(InstanceRanges lost, Set<Long> lostSnapshots) throws IOException, InterruptedException {
         for (Range range : lost.ranges()) {
             log.insert(range.first(), range.last());
         }

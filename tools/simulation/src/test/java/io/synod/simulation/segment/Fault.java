@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What may end a {@link Scene}. After all but a power cut, the next start still sees the system's cache. */
 public enum Fault {
@@ -38,7 +39,7 @@ public enum Fault {
         SimulatedFileSystem disk = new SimulatedFileSystem();
         SeededRandom random = new SeededRandom(seed).fork(this + " " + scene + " " + step);
         ModelledLog log = new ModelledLog(disk.getPath("/volume"), Scene.SEGMENT_BYTES);
-        for (Scene earlier : List.of(Scene.values()).subList(0, scene.ordinal())) {
+        for (Scene earlier : Stream.of(Scene.values()).takeWhile(one -> one != scene).toList()) {
             earlier.play(log);
         }
         switch (this) {

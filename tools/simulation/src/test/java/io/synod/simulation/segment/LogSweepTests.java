@@ -33,7 +33,7 @@ class LogSweepTests {
         ModelledLog log = new ModelledLog(disk.getPath("/volume"), Scene.SEGMENT_BYTES);
         for (Scene scene : Scene.values()) {
             scene.play(log);
-            disk.cutPower(log.volume, new SeededRandom(scene.ordinal()));
+            disk.cutPower(log.volume, new SeededRandom(scene.name().hashCode()));
             log.open();
             log.requireWhole();
         }

@@ -91,18 +91,18 @@ class LastReleaseIT {
         }
     }
 
-    /** Each start converts a store. No acceptor rejoins, which would give its store another id. */
+    /** Each start converts two stores. No acceptor rejoins, which would give its store another id. */
     private static void upgrade(ProcessCluster cluster, ReleasedApplication rounds) {
         for (int id = 0; id < 3; id++) {
             String replica = "replica-" + id;
             JsonNode storageId = cluster.role(replica, "acceptor").required("storageId");
-            assertThat(store(cluster.synod(), id).resolve("engine")).isDirectory();
+            assertThat(stores(cluster.synod(), id)).allMatch(store -> Files.isDirectory(store.resolve("engine")));
 
             cluster.synod().run("restart", "replica", String.valueOf(id)).requireOk();
 
             cluster.awaitAcceptor(replica, "VOTING");
             assertThat(cluster.role(replica, "acceptor").required("storageId")).isEqualTo(storageId);
-            assertThat(store(cluster.synod(), id).resolve("engine")).doesNotExist();
+            assertThat(stores(cluster.synod(), id)).noneMatch(store -> Files.exists(store.resolve("engine")));
             rounds.awaitMore();
         }
     }
@@ -110,13 +110,13 @@ class LastReleaseIT {
     /** Leaves replica 0 stopped. */
     private static void requireRefusedAndUnchanged(Synod present, Synod released) throws IOException {
         present.run("stop", "replica", "0").requireOk();
-        Map<Path, Long> before = checksums(store(present, 0));
+        Map<Path, Long> before = checksums(stores(present, 0));
 
         Synod.Result refused = released.run("start", "replica", "3");
 
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("its format is 3", "start the version that wrote it");
-        assertThat(checksums(store(present, 0))).isEqualTo(before);
+        assertThat(checksums(stores(present, 0))).isEqualTo(before);
     }
 
     /** Takes the steps of "Going back" in {@code docs/operate/upgrading.md}. */
@@ -126,21 +126,29 @@ class LastReleaseIT {
             Await.until(replica + " may stop", SOON, () -> released.run("status", "--ok-to-stop", replica).exit() == 0);
             released.run("stop", "replica", String.valueOf(id)).requireOk();
         }
-        Files.move(store(cluster.synod(), id), cluster.synod().data().resolve("converted-" + id));
+        Path data = cluster.synod().data();
+        Path converted = Files.createDirectory(data.resolve("converted-" + id));
+        Files.move(data.resolve("store/" + replica + "/store"), converted.resolve("store"));
+        Files.move(data.resolve("store/" + replica + "-learner"), converted.resolve("learner"));
         assertThat(released.run("start", "replica", "3").err()).contains(replica + " does not vote");
         released.run("rejoin", "acceptor", String.valueOf(id)).requireOk();
+        Await.until("the cluster is healthy", SOON, () -> released.run("status").out().contains("Healthy"));
     }
 
-    private static Path store(Synod launcher, int replica) {
-        return launcher.data().resolve("store/replica-" + replica + "/store");
+    /** Returns the stores of a replica's acceptor and learner. */
+    private static List<Path> stores(Synod launcher, int replica) {
+        return Stream.of("", "-learner")
+                .map(role -> launcher.data().resolve("store/replica-" + replica + role + "/store")).toList();
     }
 
-    private static Map<Path, Long> checksums(Path directory) throws IOException {
+    private static Map<Path, Long> checksums(List<Path> stores) throws IOException {
         Map<Path, Long> checksums = new TreeMap<>();
-        for (Path file : StoreFiles.tree(directory)) {
-            CRC32 checksum = new CRC32();
-            checksum.update(Files.isDirectory(file) ? new byte[0] : Files.readAllBytes(file));
-            checksums.put(file, checksum.getValue());
+        for (Path store : stores) {
+            for (Path file : StoreFiles.tree(store)) {
+                CRC32 checksum = new CRC32();
+                checksum.update(Files.isDirectory(file) ? new byte[0] : Files.readAllBytes(file));
+                checksums.put(file, checksum.getValue());
+            }
         }
         return checksums;
     }

@@ -92,7 +92,7 @@ class ReleasedDataIT {
             assertThat(synod.data().resolve("store/acceptor-0/store/identity.properties")).content()
                     .as("an earlier version refuses it by this").contains("format=3\n");
             assertThat(synod.data().resolve("store/learner-1/store/identity.properties")).content()
-                    .as("an earlier version refuses it by this").contains("format=2\n");
+                    .as("an earlier version refuses it by this").contains("format=3\n");
             requireRaised(cluster, "learner-0");
             assertThat(cluster.exceptionsLogged()).isEmpty();
         }

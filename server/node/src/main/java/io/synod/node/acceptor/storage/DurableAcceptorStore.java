@@ -16,6 +16,7 @@ import io.synod.runtime.storage.CommitReports;
 import io.synod.runtime.storage.StorageState;
 import io.synod.runtime.thread.Threads;
 import io.synod.storage.DamagedStoreException;
+import io.synod.storage.HostErrors;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreOpening;
@@ -207,7 +208,7 @@ public final class DurableAcceptorStore implements AcceptorStore {
             // After any failure the commit is not known to be durable, and the loop must be told.
             failed = true;
             log.error("The store in {} failed, and the acceptor votes no more until it is restarted: {}", path,
-                    e.toString());
+                    HostErrors.explain(path, e));
             loop.commitFailed(group.number(), e);
             return;
         }

@@ -52,7 +52,7 @@ final class TableMaintenance {
         } catch (IOException | RuntimeException e) {
             if (!isFailing) {
                 log.warn("The acceptor's write-ahead log cannot be maintained. Without a spare segment, the acceptor"
-                        + " refuses new instances until this is mended: {}", e.getMessage());
+                        + " refuses new instances until that has ended: {}", e.getMessage());
             }
             isFailing = true;
             return RETRY_NANOS;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public interface Checkpoints {
 
     /** The checkpoints of a learner that cannot store any. */
+    @SuppressWarnings("ClassInitializationDeadlock") // only this line uses that class, so it is never initialized first
     Checkpoints NONE = new NoCheckpoints();
 
     /**

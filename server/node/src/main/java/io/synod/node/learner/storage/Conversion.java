@@ -13,7 +13,7 @@ import io.synod.node.oldstore.OldFiles;
 import io.synod.node.oldstore.OldLearnerStore;
 import io.synod.node.oldstore.OldLog;
 import io.synod.protocol.InstanceRanges;
-import io.synod.storage.ReadFailures;
+import io.synod.storage.HostErrors;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreUnusableException;
@@ -131,7 +131,7 @@ public record Conversion(Path store, Opening old, int segmentBytes) {
         try {
             return old.open();
         } catch (IOException e) {
-            if (ReadFailures.isOfTheHost(e)) {
+            if (HostErrors.isOfTheHost(e)) {
                 throw e;
             }
             throw new StoreUnusableException(files.engine() + " cannot be converted, and is unchanged: "

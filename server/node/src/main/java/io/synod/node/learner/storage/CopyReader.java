@@ -14,7 +14,7 @@ import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import io.synod.retention.Holding;
 import io.synod.retention.Retention;
-import io.synod.storage.ReadFailures;
+import io.synod.storage.HostErrors;
 import io.synod.storage.ResourceExhaustedException;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
@@ -144,7 +144,7 @@ public final class CopyReader implements AutoCloseable {
             return instance < loaded.first() || instance > last ? null
                     : LogRecords.read(instance, table.read(instance));
         } catch (IOException | IllegalArgumentException e) {
-            if (e instanceof IOException failure && ReadFailures.isOfTheHost(e)) {
+            if (e instanceof IOException failure && HostErrors.isOfTheHost(e)) {
                 throw new UncheckedIOException(failure);
             }
             holes = holes.union(InstanceRanges.of(instance, instance));

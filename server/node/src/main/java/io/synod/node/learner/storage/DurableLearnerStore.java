@@ -26,6 +26,7 @@ import io.synod.retention.Retention.Mark;
 import io.synod.runtime.storage.StorageState;
 import io.synod.runtime.thread.ScheduledThread;
 import io.synod.runtime.thread.Scheduler;
+import io.synod.storage.HostErrors;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreOpening;
@@ -451,9 +452,11 @@ public final class DurableLearnerStore implements LearnerStore {
     }
 
     private void fail(Throwable cause) {
-        failure = cause.toString();
+        String why = HostErrors.explain(path, cause);
+        failure = why;
         ended.complete(true);
-        log.error("The store in {} failed, and the learner stops: {}", path, cause.toString());
+        log.error("The store in {} failed, and the learner stops. It goes on with this store after a restart: {}", path,
+                why);
         tell();
     }
 
