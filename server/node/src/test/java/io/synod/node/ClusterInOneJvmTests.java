@@ -77,7 +77,7 @@ class ClusterInOneJvmTests {
                 cluster.start(acceptor);
                 until(() -> cluster.acceptor(acceptor).status() == Status.OUT);
                 assertThat(cluster.node(acceptor).views().absences().get(RoleType.ACCEPTOR)).contains("stays out",
-                        "./synod rejoin " + acceptor.replace('-', ' '));
+                        "synod rejoin " + acceptor.replace('-', ' '));
 
                 Rejoins rejoins = cluster.node(acceptor).acceptor().rejoins();
                 assertThat(rejoins.rejoin().status()).isEqualTo(Status.REJOINING);

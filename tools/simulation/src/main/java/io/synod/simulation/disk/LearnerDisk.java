@@ -334,6 +334,7 @@ public final class LearnerDisk {
             // The next start must do without what this one has left undone.
         }
         isArmed = false;
+        repair();
         disarm();
         setFull(wasFull);
         if (random.nextBoolean()) {

@@ -123,8 +123,7 @@ record Rewrites(LogFiles files) {
         }
         // The damaged bytes may be the last copy of their instances, and a failed read may succeed later (rule K13).
         if (!scan.damage().isEmpty() && (!lost.isEmpty() || scan.hasFailedRead()) && StoreFiles.exists(old.path())) {
-            files.strays.keep(List.of(old.name()), files.state.identity, files.state.log,
-                    lost.isEmpty() ? 0 : lost.last());
+            files.strays.keepDamaged(old.name(), lost, !scan.places().instances().isEmpty(), files.state, files.last);
         }
         StoreFiles.delete(old.path());
     }

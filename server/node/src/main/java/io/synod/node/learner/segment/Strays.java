@@ -42,7 +42,7 @@ record Strays(Segments segments, LogOwner owner) {
             Set<SegmentName> group = left.stream()
                     .filter(name -> name.log().equals(log) && taken.add(List.of(name.isSnapshot(), name.first())))
                     .collect(Collectors.toCollection(LinkedHashSet::new));
-            keep(List.copyOf(group), state.identity, log, 0);
+            keep(List.copyOf(group), stateOf(segments, List.copyOf(group), state.identity, log));
             left.removeAll(group);
         }
         boolean hasDeleted = Files.deleteIfExists(directory.resolve(FORMING));
@@ -73,13 +73,25 @@ record Strays(Segments segments, LogOwner owner) {
     }
 
     /**
-     * Links files into a remnant of a log.
+     * Makes a remnant of a damaged segment of the log. It lacks only the erasures that the log has not finished.
      *
-     * @param through the files are known to have had this instance, even if it cannot be read; 0 if nothing is known
+     * @param lost the kept instances that cannot be read in the segment
+     * @param hasSoundRecord false if the file may be another version, which somebody has put there
      */
-    void keep(List<SegmentName> names, StoreIdentity identity, LogId log, long through) throws IOException {
-        StoreState state = stateOf(segments, names, identity, log);
-        state.last = Math.max(state.last, through);
+    void keepDamaged(SegmentName name, InstanceRanges lost, boolean hasSoundRecord, StoreState log, long last)
+            throws IOException {
+        StoreState state = stateOf(segments, List.of(name), log.identity, log.log);
+        state.last = lost.isEmpty() ? state.last : Math.max(state.last, lost.last());
+        if (hasSoundRecord) {
+            state.erasures.clear();
+            state.erasures.put(log.erasures.isEmpty() ? last + 1 : Math.min(last + 1, log.erasures.firstKey()),
+                    Bytes.EMPTY);
+        }
+        keep(List.of(name), state);
+    }
+
+    /** Links files into a remnant. */
+    private void keep(List<SegmentName> names, StoreState state) throws IOException {
         owner.keepRemnant(directory -> {
             for (SegmentName name : names) {
                 StoreFiles.linkOrCopy(name.in(segments.directory()), name.in(directory));

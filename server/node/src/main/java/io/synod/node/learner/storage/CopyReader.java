@@ -44,15 +44,18 @@ public final class CopyReader implements AutoCloseable {
     private final LogReader.Loaded loaded;
     /** The last instance that the copy has in common with the learner's log. */
     private final long last;
+    /** The instance after which the copy's log and the learner's may differ. */
+    private final long sharedThrough;
     private volatile InstanceRanges holes = InstanceRanges.NONE;
     @GuardedBy("this")
     private boolean isClosed;
 
-    private CopyReader(Path directory, LogReader table, LogReader.Loaded loaded, long last) {
+    private CopyReader(Path directory, LogReader table, LogReader.Loaded loaded, long sharedThrough) {
         this.directory = directory;
         this.table = table;
         this.loaded = loaded;
-        this.last = last;
+        this.last = Math.min(loaded.last(), sharedThrough);
+        this.sharedThrough = sharedThrough;
     }
 
     /**
@@ -77,7 +80,7 @@ public final class CopyReader implements AutoCloseable {
         CopyReader copy = open(directory, store);
         LogId named = copy.loaded.logId();
         if (former != null && former.ends(named)) {
-            return new CopyReader(directory, copy.table, copy.loaded, Math.min(copy.last, former.lastOf(named)));
+            return new CopyReader(directory, copy.table, copy.loaded, former.lastOf(named));
         }
         if (!named.equals(log)) {
             copy.close();
@@ -95,7 +98,7 @@ public final class CopyReader implements AutoCloseable {
         LogReader table = LogCopies.open(store);
         try {
             LogReader.Loaded loaded = table.load();
-            return new CopyReader(directory, table, loaded, loaded.last());
+            return new CopyReader(directory, table, loaded, Long.MAX_VALUE);
         } catch (IOException | RuntimeException e) {
             table.close();
             throw e;
@@ -116,9 +119,11 @@ public final class CopyReader implements AutoCloseable {
         return loaded.last() > last;
     }
 
-    /** Returns the instance up to which all erasures are carried out in the copy. */
+    /**
+     * Returns the instance up to which all erasures are carried out in the copy. A remnant's may lie beyond its end.
+     */
     public long erasedThrough() {
-        return loaded.erasures().isEmpty() ? last : Math.min(last, loaded.erasures().firstKey() - 1);
+        return loaded.erasures().isEmpty() ? last : Math.min(sharedThrough, loaded.erasures().firstKey() - 1);
     }
 
     /** Reads the end of a range. If that is damaged, the part is empty, and the {@link #holding} has the whole hole. */

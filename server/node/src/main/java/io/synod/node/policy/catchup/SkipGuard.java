@@ -84,7 +84,9 @@ public final class SkipGuard {
             return false;
         }
         InstanceRanges own = InstanceRanges.of(keeper.firstStored(), next - 1);
-        boolean losesNothing = own.isEmpty() || keeper.isNew() && own.minus(others.sound()).isEmpty();
+        // An operator may delete the store of a removed learner at any time.
+        Census staying = new Census(members.stream().map(holdings::get).filter(further::contains).toList(), 0, 0);
+        boolean losesNothing = own.isEmpty() || keeper.isNew() && own.minus(staying.sound()).isEmpty();
         return losesNothing && further.stream().filter(Holding::hasDisk)
                 .anyMatch(holding -> !holding.isCutShortOf(wanted) || !holding.isCutShortOf(holding.policy()));
     }

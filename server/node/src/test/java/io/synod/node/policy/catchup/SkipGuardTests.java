@@ -60,6 +60,18 @@ class SkipGuardTests {
     }
 
     @Test
+    void theCopyOfARemovedLearnerDoesNotLetANewLearnerDeleteItsOwn() {
+        SkipGuard guard = new SkipGuard(new FixedKeeper(1, 0, true));
+        guard.onHolding("member", Holdings.without("5,11"));
+        guard.onHolding("removed", Holdings.without("11"));
+        List<TakeSnapshot> offers = new ArrayList<>(List.of(new TakeSnapshot("member", 90)));
+
+        guard.restrict(offers, 11, List.of("member"));
+
+        assertThat(offers).isEmpty();
+    }
+
+    @Test
     void onePeerThatHoldsAllThatThePolicyKeepsJustifiesItsOwnSnapshots() {
         assertThat(allowed(STORING, from(51, 50, 50))).containsExactly(50L, 90L);
         assertThat(allowed(STORING, from(51, 50, 50), from(81, 50, 20))).containsExactly(50L, 90L);
