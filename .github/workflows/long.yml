@@ -34,6 +34,7 @@ jobs:
           - node.learner.peer
           - node.learner.record
           - node.learner.repair
+          - node.learner.segment
           - node.learner.storage
     steps:
       - uses: actions/checkout@v5

@@ -1,5 +1,6 @@
 package io.synod.simulation.learner;
 
+import io.synod.protocol.InstanceRanges;
 import io.synod.simulation.failure.Checks;
 import io.synod.simulation.option.Mix;
 import io.synod.simulation.option.Options;
@@ -83,7 +84,11 @@ public final class SkipCheck implements ClusterListener {
     void skips(Host host, long needed, long snapshot, boolean isNew) {
         boolean isLost = isNew && !copies.storedBeside(host.id()).contains(needed);
         boolean isUnwanted = needed <= copies.dropped() || copies.isSmall(host.id());
-        checks.that(isUnwanted || snapshot <= skipThrough(host.id()) || isLost, "K6",
+        // A learner that went back to nothing may begin again within the part of the log that its remnant has.
+        InstanceRanges own = copies.soundAt(host.id());
+        boolean resumes = needed == 1 && !own.isEmpty() && own.first() > 1 && own.first() <= snapshot + 1
+                && snapshot <= own.last();
+        checks.that(isUnwanted || snapshot <= skipThrough(host.id()) || isLost || resumes, "K6",
                 "%s skips instances %d to %d, which retention has not dropped and nobody has given up", host, needed,
                 snapshot);
         copies.skipped(snapshot);

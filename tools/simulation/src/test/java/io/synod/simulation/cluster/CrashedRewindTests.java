@@ -67,7 +67,7 @@ class CrashedRewindTests {
     @Tag("slow")
     void aRemnantThatIsNotSyncedIsNoticed() throws IOException, ClassNotFoundException {
         try (var _ = new RemovedCall(StoreCopies.class.getName(), "StoreFiles.syncTree")) {
-            assertThatThrownBy(this::theRemnantOutlastsThePowerCut).hasMessageContaining("the remnant after the crash");
+            assertThatThrownBy(this::theRemnantOutlastsThePowerCut).hasMessageContaining("K8: ");
         }
     }
 }

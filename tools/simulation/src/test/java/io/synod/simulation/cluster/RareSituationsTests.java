@@ -98,6 +98,7 @@ class RareSituationsTests {
         stores.backups().take(service(run, 0), backups::add);
         run.run(SECOND);
         decide(run, 80);
+        run.run(3 * SECOND);
         Backup early = backups.getFirst();
         assertThat(disk(run, 0).table().first()).isGreaterThan(early.last() + 1);
         run.cluster.stop(run.host("learner-0"), MILLIS);
@@ -114,6 +115,7 @@ class RareSituationsTests {
     void o1AFetchedSnapshotDoesNotRelyOnInstancesThatOnlyMemoryHas() {
         DirectedRun run = start(withSmallDisk(new ClusterLayout(3, 1, 2, false), 1));
         decide(run, 80);
+        run.run(3 * SECOND);
         long first = disk(run, 1).table().first();
         assertThat(first).isGreaterThan(10);
         assertThat(service(run, 1).log().firstInMemory()).as("the first instance in memory").isOne();
