@@ -105,7 +105,8 @@ class StoreMutantTests {
                 Arguments.of("A8 switches without a comparison", "compare(votes, forming);", "", badCopy),
                 Arguments.of("A8 keeps the half of a copy", "long leftBytes = StoreFiles.bytesBelow(forming);"
                         + " StoreFiles.deleteTree(forming);",
-                        "long leftBytes = 0; if (StoreFiles.exists(forming)) { StoreFiles.move(forming, directory.wal());"
+                        "long leftBytes = 0; if (StoreFiles.exists(forming)) {"
+                                + " StoreFiles.move(forming, directory.wal());"
                                 + " return; }",
                         kills));
     }
