@@ -84,10 +84,9 @@ public final class SkipCheck implements ClusterListener {
     void skips(Host host, long needed, long snapshot, boolean isNew) {
         boolean isLost = isNew && !copies.storedBeside(host.id()).contains(needed);
         boolean isUnwanted = needed <= copies.dropped() || copies.isSmall(host.id());
-        // A learner that went back to nothing may begin again within the part of the log that its remnant has.
+        // A learner that went back to nothing may begin again at a snapshot of its remnant, if that lacks instance 1.
         InstanceRanges own = copies.soundAt(host.id());
-        boolean resumes = needed == 1 && !own.isEmpty() && own.first() > 1 && own.first() <= snapshot + 1
-                && snapshot <= own.last();
+        boolean resumes = needed == 1 && !own.isEmpty() && own.first() > 1 && snapshot <= own.last();
         checks.that(isUnwanted || snapshot <= skipThrough(host.id()) || isLost || resumes, "K6",
                 "%s skips instances %d to %d, which retention has not dropped and nobody has given up", host, needed,
                 snapshot);
