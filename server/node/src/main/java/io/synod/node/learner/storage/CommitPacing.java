@@ -15,10 +15,7 @@ interface CommitPacing {
      * time, so nearly every commit of the learner would delay a decision.
      */
     long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-    /**
-     * The usual time while more bytes wait. It lets a large group gather, which the engine writes once instead of
-     * twice.
-     */
+    /** The usual time while more bytes wait. It lets a large group gather, which then shares one sync. */
     long GATHERING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The store commits at once when this many bytes wait. */
