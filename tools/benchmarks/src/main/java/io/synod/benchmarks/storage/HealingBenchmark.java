@@ -65,7 +65,7 @@ public final class HealingBenchmark extends TestbedBenchmark {
             cluster.start("start", "learner", 2).await(START_MAX);
             JsonNode healed = scrubUntilHealed(cluster);
             System.out.printf(Locale.ROOT, "| %s | %,.0f | %.1f | %,d | %.2f |%n", deletes ? "a file" : "a bit",
-                    StoreFiles.bytesBelow(log) / 1e6, fileBytes / 1e6, healed.path("repairedInstances").asLong(),
+                    StoreFiles.bytesBelow(log) / 1e6, fileBytes / 1e6, healed.path("healedInstances").asLong(),
                     healed.path("fetchedBytes").asLong() / 1e6);
         }
     }
@@ -86,7 +86,7 @@ public final class HealingBenchmark extends TestbedBenchmark {
         for (long begunNanos = System.nanoTime(); System.nanoTime() - begunNanos < REPAIR_MAX.toNanos();) {
             Thread.sleep(200);
             JsonNode history = learner.get("/actuator/paxos", REPAIR_MAX).body().path("history");
-            if (history.path("repairedInstances").asLong(0) > 0 && history.path("holes").asString().isEmpty()) {
+            if (history.path("healedInstances").asLong(0) > 0 && history.path("holes").asString().isEmpty()) {
                 return history;
             }
         }

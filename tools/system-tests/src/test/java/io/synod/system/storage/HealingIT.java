@@ -50,7 +50,7 @@ class HealingIT {
             Await.until("all replicas have healed", Duration.ofMinutes(2), () -> {
                 feed.write(2);
                 return REPLICAS.stream().map(replica -> cluster.paxos(replica).path("history"))
-                        .allMatch(one -> one.path("repairedInstances").asLong() > 0
+                        .allMatch(one -> one.path("healedInstances").asLong() > 0
                                 && one.path("holes").asString().isEmpty());
             });
 

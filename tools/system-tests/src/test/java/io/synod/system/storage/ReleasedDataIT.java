@@ -178,12 +178,19 @@ class ReleasedDataIT {
         assertThat(cluster.exceptionsLogged()).isEmpty();
     }
 
-    /** Each of the three learners has about twenty SST files, and has found the same damage in one of them. */
+    /**
+     * Each of the three learners has about twenty SST files, and has found the same damage in one of them. Learner 0
+     * keeps the damaged file, which a conversion must not delete.
+     */
     @Test
     @Tag(Tags.SLOW)
     void aClusterOfVersion070ContinuesWithItsHoleErasuresAndVotes() throws IOException, InterruptedException {
         unpack("released-75ede733.tar.xz");
-        try (ProcessCluster cluster = ProcessCluster.resume(new Synod(directory), PORT_OFFSET_SINCE_050)) {
+        Synod synod = new Synod(directory);
+        Path dropped = synod.data().resolve("store/replica-0-learner/store/dropped");
+        assertThat(synod.run("up").err()).contains("cannot be converted, and is unchanged", dropped.toString());
+        Files.move(dropped, directory.resolve("dropped"));
+        try (ProcessCluster cluster = ProcessCluster.resume(synod, PORT_OFFSET_SINCE_050)) {
             for (int id = 0; id < 3; id++) {
                 JsonNode acceptor = cluster.role("replica-" + id, "acceptor");
                 assertThat(acceptor.required("trimPoint").asLong()).isGreaterThanOrEqualTo(85);

@@ -130,7 +130,7 @@ final class StateFiles {
     /** The end of a longer state may have the note of an erasure, with values that are erased now (rule E3). */
     private static void overwrite(BlockFile file, ByteBuffer blocks) throws IOException {
         int bytes = Math.toIntExact(file.size());
-        file.write(bytes > blocks.limit() ? ByteBuffer.wrap(Arrays.copyOf(blocks.array(), bytes)) : blocks, 0);
+        file.write(bytes > blocks.limit() ? ByteBuffer.allocate(bytes).put(0, blocks, 0, blocks.limit()) : blocks, 0);
         if (bytes > blocks.limit()) {
             file.truncate(blocks.limit());
         }

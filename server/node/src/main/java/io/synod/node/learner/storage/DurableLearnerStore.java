@@ -11,6 +11,7 @@ import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.record.Timestamps;
 import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogReader;
 import io.synod.node.learner.segment.LogTable;
 import io.synod.node.part.ClusterClock;
 import io.synod.node.policy.retention.LogExtent;
@@ -164,7 +165,7 @@ public final class DurableLearnerStore implements LearnerStore {
         }
     }
 
-    private LogTable.Loaded load(StoreDirectory opened) throws IOException {
+    private LogReader.Loaded load(StoreDirectory opened) throws IOException {
         notes = new StoreNotes(path, opened);
         Remnants remnants = new Remnants(path, opened.identity(), damage, repair::onRemnant);
         LogTable segments = opener.open(opened.log(), opened.identity(), remnants);
@@ -173,11 +174,11 @@ public final class DurableLearnerStore implements LearnerStore {
         return new LogLoading(path, opened, segments, remnants).load(continuation);
     }
 
-    private boolean isContinued(LogTable.Loaded loaded) {
+    private boolean isContinued(LogReader.Loaded loaded) {
         return continuation != null && continuation.ends(loaded.logId());
     }
 
-    private LearnerRecovery recover(StoreDirectory opened, LogTable.Loaded loaded) throws IOException {
+    private LearnerRecovery recover(StoreDirectory opened, LogReader.Loaded loaded) throws IOException {
         String fault = loaded.fault();
         if (!fault.isEmpty()) {
             throw opened.damaged(fault, null);

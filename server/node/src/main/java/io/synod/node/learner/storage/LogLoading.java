@@ -7,6 +7,7 @@ import io.synod.file.StoreFiles;
 import io.synod.logging.Logger;
 import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogReader;
 import io.synod.node.learner.segment.LogTable;
 import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.protocol.membership.Continuation;
@@ -35,21 +36,21 @@ record LogLoading(Path path, StoreDirectory opened, LogTable table, Remnants rem
      *
      * @param former what the cluster's log takes over from former logs; null for nothing
      */
-    LogTable.Loaded load(@Nullable Continuation former) throws IOException {
-        LogTable.Loaded loaded = table.load();
+    LogReader.Loaded load(@Nullable Continuation former) throws IOException {
+        LogReader.Loaded loaded = table.load();
         if (former != null && former.ends(loaded.logId())) {
             loaded = truncated(loaded, former);
         }
         return withoutEarlyNotes(rewound(loaded));
     }
 
-    private LogTable.Loaded after(LogChange... changes) throws IOException {
+    private LogReader.Loaded after(LogChange... changes) throws IOException {
         table.commit(List.of(changes));
         return table.load();
     }
 
     /** Cuts the store back to the part that the new log takes over, since the new log has other instances after it. */
-    private LogTable.Loaded truncated(LogTable.Loaded loaded, Continuation former) throws IOException {
+    private LogReader.Loaded truncated(LogReader.Loaded loaded, Continuation former) throws IOException {
         long last = former.lastOf(loaded.logId());
         if (loaded.last() <= last) {
             return loaded;
@@ -70,13 +71,13 @@ record LogLoading(Path path, StoreDirectory opened, LogTable table, Remnants rem
         return last < loaded.first() - 1 ? emptied(loaded) : after(new LogChange.Truncated(last));
     }
 
-    private LogTable.Loaded emptied(LogTable.Loaded loaded) throws IOException {
+    private LogReader.Loaded emptied(LogReader.Loaded loaded) throws IOException {
         Mark start = loaded.marks().isEmpty() ? new Mark(Mark.UNDATED, 0) : loaded.marks().firstEntry().getValue();
         return after(new LogChange.Prepended(1, loaded.first(), start), new LogChange.Truncated(0));
     }
 
     /** Drops the notes of erasures whose instances were not stored. Another log may have other entries there. */
-    private LogTable.Loaded withoutEarlyNotes(LogTable.Loaded loaded) throws IOException {
+    private LogReader.Loaded withoutEarlyNotes(LogReader.Loaded loaded) throws IOException {
         return loaded.erasures().higherKey(loaded.last()) == null ? loaded
                 : after(new LogChange.ErasuresDropped(loaded.last() + 1, Long.MAX_VALUE));
     }
@@ -85,7 +86,7 @@ record LogLoading(Path path, StoreDirectory opened, LogTable table, Remnants rem
      * Copies the whole store before the end of its log is cut off, since that end may be the only copy of acknowledged
      * values. The copy has the layout of a backup, so that {@code synod restore} takes it.
      */
-    private Path keepAsBackup(LogTable.Loaded loaded, Continuation former) {
+    private Path keepAsBackup(LogReader.Loaded loaded, Continuation former) {
         Path aside = StoreFiles.unused(StoreCopy.Kind.SET_ASIDE.in(path, loaded.logId() + "-" + loaded.last()));
         try {
             return StoreCopies.make(aside, copy -> {
@@ -109,7 +110,7 @@ record LogLoading(Path path, StoreDirectory opened, LogTable table, Remnants rem
     }
 
     /** Returns the continuation for a new log that would take over all instances of the store. */
-    private static Continuation whole(LogTable.Loaded loaded, Continuation continuation) {
+    private static Continuation whole(LogReader.Loaded loaded, Continuation continuation) {
         Continuation earlier = continuation.earlier();
         return earlier == null || continuation.log().equals(loaded.logId())
                 ? new Continuation(loaded.logId(), loaded.last(), earlier)
@@ -121,7 +122,7 @@ record LogLoading(Path path, StoreDirectory opened, LogTable table, Remnants rem
      * later instances may be the last sound copies, so their files first become a remnant, from which the learner takes
      * them again (rule K11).
      */
-    private LogTable.Loaded rewound(LogTable.Loaded loaded) throws IOException {
+    private LogReader.Loaded rewound(LogReader.Loaded loaded) throws IOException {
         long base = loaded.snapshots().isEmpty() ? 0 : loaded.snapshots().lastKey();
         boolean hasBase = base >= loaded.first() - 1;
         long last = hasBase ? lastReadable(base, loaded.last()) : 0;

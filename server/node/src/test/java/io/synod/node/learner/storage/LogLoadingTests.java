@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.segment.LogChange;
+import io.synod.node.learner.segment.LogReader;
 import io.synod.node.learner.segment.LogTable;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges.Range;
@@ -44,13 +45,13 @@ class LogLoadingTests {
         opened.close();
     }
 
-    private LogTable.Loaded load(@Nullable Continuation former) throws IOException {
+    private LogReader.Loaded load(@Nullable Continuation former) throws IOException {
         Remnants remnants = new Remnants(data, TableRig.IDENTITY, new KnownDamage(() -> {}), () -> {});
         return new LogLoading(data, opened, rig.table, remnants).load(former);
     }
 
     /** Returns the contents that a step says it has left, which the next start must find too. */
-    private LogTable.Loaded durable(LogTable.Loaded left) throws IOException {
+    private LogReader.Loaded durable(LogReader.Loaded left) throws IOException {
         rig.restart();
         assertThat(rig.loaded).isEqualTo(left);
         return left;

@@ -9,6 +9,7 @@ import io.synod.node.learner.record.LogRecords;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.segment.LogChange;
 import io.synod.node.learner.segment.LogOwner;
+import io.synod.node.learner.segment.LogReader;
 import io.synod.node.learner.segment.LogTable;
 import io.synod.node.learner.segment.SegmentedLog;
 import io.synod.protocol.Bytes;
@@ -35,7 +36,7 @@ final class TableRig implements LogOwner, AutoCloseable {
 
     final Path directory;
     LogTable table;
-    LogTable.Loaded loaded;
+    LogReader.Loaded loaded;
     volatile InstanceRanges dropped = InstanceRanges.NONE;
     final List<Path> remnants = new CopyOnWriteArrayList<>();
     long last;
