@@ -1,9 +1,6 @@
 package io.synod.node.oldstore;
 
 import io.synod.storage.HostErrors;
-import java.io.FileNotFoundException;
-import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;

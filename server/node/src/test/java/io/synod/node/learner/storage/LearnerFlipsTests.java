@@ -1,7 +1,6 @@
 package io.synod.node.learner.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
@@ -11,7 +10,6 @@ import io.synod.learner.setup.SuspectLog;
 import io.synod.node.BitFlips;
 import io.synod.node.FileKind;
 import io.synod.node.Logged;
-import io.synod.node.UnfinishedFlush;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.segment.SegmentedLog;
 import io.synod.protocol.InstanceRanges;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

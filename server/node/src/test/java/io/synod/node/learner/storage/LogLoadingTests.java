@@ -7,7 +7,6 @@ import io.synod.learner.output.Delivered;
 import io.synod.node.learner.record.RecordWindow;
 import io.synod.node.learner.segment.LogChange;
 import io.synod.node.learner.segment.LogReader;
-import io.synod.node.learner.segment.LogTable;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges.Range;
 import io.synod.protocol.LogPosition;

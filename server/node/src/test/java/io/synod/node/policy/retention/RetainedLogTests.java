@@ -9,6 +9,7 @@ import io.synod.retention.Retention.Mark;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RetainedLogTests {
@@ -52,7 +53,8 @@ class RetainedLogTests {
     @Test
     void k14OverdueInstancesGoAlthoughTheyShareTheirSnapshotWithYoungOnes() {
         RetainedLog log = filled(new Retention(ANY, ANY, 8_000), 10);
-        LongFunction<RetainedLog.Dated> aSecondEach = at -> new RetainedLog.Dated(at == 3 ? NONE : 1_000 * at, 100);
+        LongFunction<RetainedLog.@Nullable Dated> aSecondEach =
+                at -> new RetainedLog.Dated(at == 3 ? NONE : 1_000 * at, 100);
 
         assertThat(log.markOverdue(11_000, aSecondEach)).as("within two spans of the limit").isNull();
         assertThat(log.markOverdue(12_000, at -> null)).as("a hole").isNull();
