@@ -85,7 +85,8 @@ public record InstanceRanges(List<Range> ranges) {
     }
 
     public boolean contains(long instance) {
-        return ranges.stream().anyMatch(range -> range.contains(instance));
+        // Each read of a stored value asks the holes, and nearly every store has none.
+        return !ranges.isEmpty() && ranges.stream().anyMatch(range -> range.contains(instance));
     }
 
     /** Returns the range that has an instance, or that instance alone if the set lacks it. */

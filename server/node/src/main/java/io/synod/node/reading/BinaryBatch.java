@@ -27,10 +27,14 @@ public final class BinaryBatch {
     private static final int HEADER_BYTES = 1 + Long.BYTES;
     private static final int RUN_HEADER_BYTES = 4 * Long.BYTES + 3 * Integer.BYTES;
     private static final int FIRST_BYTES = 4 << 10;
+    /** A buffer of this size mostly has room for the value that fills the frame. */
+    private static final int FULL_BYTES = FRAME_BYTES + FIRST_BYTES;
 
     private final boolean isTimed;
     private long millis;
     private @Nullable ByteBuffer frame;
+    /** More values mostly follow a full frame, so the next one begins at its full size and is not copied. */
+    private boolean wasFull;
     private int countAt;
     private int count;
     private long instance;
@@ -91,11 +95,11 @@ public final class BinaryBatch {
 
     private ByteBuffer room(LogId logId, int bytes) {
         if (frame == null) {
-            frame = ByteBuffer.allocate(Math.max(FIRST_BYTES, HEADER_BYTES + bytes));
+            frame = ByteBuffer.allocate(Math.max(wasFull ? FULL_BYTES : FIRST_BYTES, HEADER_BYTES + bytes));
             frame.put(isTimed ? TIMED_VALUES : VALUES).putLong(logId.value());
         } else if (frame.remaining() < bytes) {
             int used = frame.position();
-            int doubled = used < FRAME_BYTES ? Math.min(FRAME_BYTES, 2 * frame.capacity()) : 2 * used;
+            int doubled = used < FRAME_BYTES ? Math.min(FULL_BYTES, 2 * frame.capacity()) : 2 * used;
             frame = ByteBuffer.allocate(Math.max(used + bytes, doubled)).put(frame.flip());
         }
         return frame;
@@ -109,6 +113,7 @@ public final class BinaryBatch {
     /** Returns the frame, ready to be read, and begins another; null if there is no value in it. */
     public @Nullable ByteBuffer take() {
         ByteBuffer full = frame;
+        wasFull = full != null && full.position() >= FRAME_BYTES;
         frame = null;
         count = 0;
         return full == null ? null : full.flip();
