@@ -184,6 +184,8 @@ public final class EventsClient {
         database.awaitStandbys();
         if (row.isCold()) {
             PageCache.evict(Path.of(servers.directory));
+        } else if (row.streams == Row.Streams.ARCHIVE) {
+            PageCache.load(Path.of(servers.directory));
         }
         // The garbage of the other system's trial would otherwise be collected during this one.
         System.gc();
