@@ -59,6 +59,7 @@ public final class RepairCommand extends Subcommand {
         if (!history.unavailable().isEmpty()) {
             throw cluster.unavailable();
         }
+        cluster.requireNoneWaits();
         out().println(offered
                 == null ? "Nothing was filled, since no learner is known to lack what the others lack too."
                         + " 'synod scrub' looks for damage."

@@ -11,7 +11,6 @@ import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
 import io.synod.cli.shared.Subcommand;
 import io.synod.protocol.RoleType;
-import io.synod.retention.Census;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +67,11 @@ public final class ScrubCommand extends Subcommand {
             progress.clear();
             running.removeIf(scrub -> hasEnded(scrub, cluster));
         }
-        requireNoneWaits(cluster);
+        try {
+            cluster.requireNoneWaits();
+        } catch (CommandFailure e) {
+            failures.add(e);
+        }
         for (NodeResponse node : nodesOf(cluster)) {
             String damage = node.view().descriptor().node().startDamage();
             if (damage != null) {
@@ -109,32 +112,6 @@ public final class ScrubCommand extends Subcommand {
         } catch (CommandFailure e) {
             failures.add(e);
         }
-    }
-
-    /**
-     * A learner that has gone back at its start has a sound store, and lacks the end of the log all the same. It may be
-     * about to take that end from a file that was put back.
-     */
-    private void requireNoneWaits(RepairedCluster cluster) {
-        long sinceNanos = System.nanoTime();
-        for (long awaited = awaitedIn(cluster.history().census()); awaited > 0;) {
-            if (System.nanoTime() - sinceNanos >= WatchedScrub.HOPELESS_MAX.toNanos()) {
-                failures.add(new CommandFailure(ExitStatus.GONE, "a learner waits for instance " + awaited
-                        + ", which no answering learner has. 'synod repair --from' takes it from a backup"));
-                return;
-            }
-            Pause.millis(LOOK_MILLIS);
-            cluster.lookAgain();
-            long before = awaited;
-            awaited = awaitedIn(cluster.history().census());
-            sinceNanos = awaited == before ? sinceNanos : System.nanoTime();
-        }
-    }
-
-    /** Returns the highest instance for which a learner waits, and which no learner has; 0 if there is none. */
-    private static long awaitedIn(Census census) {
-        return census.holdings().stream().filter(held -> held.lack().behindThrough() > held.last())
-                .mapToLong(held -> held.last() + 1).filter(next -> !census.readable().contains(next)).max().orElse(0);
     }
 
     private static WatchedScrub begin(NodeResponse learner, JsonCalls calls) {

@@ -84,13 +84,17 @@ class RepairCommandsTests {
     }
 
     private void repairs(int status, String filled, String left) {
+        repairs(status, filled, () -> lacks(left));
+    }
+
+    private void repairs(int status, String filled, Runnable afterEachStep) {
         replica.serve("/actuator/repair", exchange -> {
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             steps.add(exchange.getRequestMethod().equals("PUT")
                     ? exchange.getRequestURI().getQuery().replaceFirst(".*file=", "")
                     : new JsonMapper().readTree(body).path("step").asString());
             boolean fills = steps.getLast().equals("fill");
-            lacks(left);
+            afterEachStep.run();
             byte[] answer =
                     (fills ? filled : "{'needsFiles':true}").replace("'", "\"").getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(fills ? status : 200, answer.length);
@@ -114,6 +118,16 @@ class RepairCommandsTests {
         assertThat(run("repair")).isEqualTo(ExitStatus.GONE.code());
         assertThat(said.toString()).contains("has filled instances 4 to 7", "No member has instance 90.");
         assertThat(steps).containsExactly("begin", BackupLayout.IDENTITY, "fill", "end");
+    }
+
+    @Test
+    void aRepairFromACopyThatEndsTooEarlyFails() throws IOException {
+        lacks("4-7");
+        repairs(200, "{'offered':'1-50','gained':'4-7'}", this::waits);
+
+        assertThat(run("repair")).as("%s", said).isEqualTo(ExitStatus.GONE.code());
+        assertThat(said.toString()).contains("has filled instances 4 to 7", "waits for instance 101")
+                .doesNotContain("Nothing is lost");
     }
 
     @Test

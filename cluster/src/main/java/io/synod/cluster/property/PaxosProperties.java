@@ -237,7 +237,7 @@ public final class PaxosProperties {
     public static final Property<Duration> RETENTION_AGE = declare(
             "paxos.learner.retention.age", STORAGE, new Limit<>(new Time(false), Duration.ofMillis(Long.MAX_VALUE)),
             "unlimited",
-            "How long learners keep an instance of the log. They check the age at each snapshot." + KEPT);
+            "How long learners keep an instance of the log." + KEPT);
     public static final Property<Long> LOCAL_BYTES_MAX = declare(
             "paxos.learner.local-bytes-max", STORAGE, new Limit<>(new Size(1 << 20, 1L << 50), Long.MAX_VALUE),
             "unlimited",
