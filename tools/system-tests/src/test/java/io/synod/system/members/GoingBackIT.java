@@ -59,7 +59,7 @@ class GoingBackIT {
             released.run("submit", "--stream", "kept", "former").requireOk();
             assertThat(released.run("tail", "--from", "earliest", "--stream", "kept").requireOk().out())
                     .hasLineCount(2).containsSubsequence("present", "former");
-            assertThat(released.data().resolve("store/replica-1-learner/store/engine")).isDirectory();
+            assertThat(directory.resolve("data/store/replica-1-learner/store/engine")).isDirectory();
         }
     }
 
