@@ -41,6 +41,8 @@ final class Medium {
         /** The changes of names that are not durable, the oldest first. */
         final List<Change> pending = new ArrayList<>();
         Sectors sectors = new Sectors();
+        /** The offset of a byte that cannot be read; negative if there is none. */
+        long unreadableAt = -1;
 
         Node(boolean isDirectory) {
             this.isDirectory = isDirectory;
@@ -103,8 +105,11 @@ final class Medium {
             return node.sectors.cachedLength();
         }
 
-        void read() throws IOException {
-            if (failure(Operation.READ) != null) {
+        void read(long position, int bytes) throws IOException {
+            reads++;
+            bytesRead += Math.clamp(size() - position, 0, bytes);
+            if (failure(Operation.READ) != null
+                    || node.unreadableAt >= position && node.unreadableAt < position + bytes) {
                 throw new IOException(IO_ERROR);
             }
         }
@@ -146,6 +151,8 @@ final class Medium {
 
     private final Node root = new Node(true);
     private long steps;
+    private long reads;
+    private long bytesRead;
     private long stepsLeft = Long.MAX_VALUE;
     private long freeBytes = SimulatedFileSystem.UNLIMITED_BYTES;
     private @Nullable Fault fault;
@@ -177,6 +184,14 @@ final class Medium {
         } finally {
             fault = due;
         }
+    }
+
+    long reads() {
+        return reads;
+    }
+
+    long bytesRead() {
+        return bytesRead;
     }
 
     long steps() {
@@ -211,6 +226,10 @@ final class Medium {
         damage.accept(node.sectors);
         node.sectors = node.sectors.rebooted();
         Files.write(path, node.sectors.durable());
+    }
+
+    void makeUnreadable(Path path, int position) throws IOException {
+        nodeOf(path).unreadableAt = position;
     }
 
     /** Runs an operation that makes a path if it is missing. */

@@ -11,6 +11,7 @@ import java.nio.channels.WritableByteChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A channel of Jimfs that takes its reads, writes and syncs past a {@link Medium}. */
 final class SimulatedChannel extends FileChannel {
@@ -35,20 +36,21 @@ final class SimulatedChannel extends FileChannel {
 
     @Override
     public int read(ByteBuffer target) throws IOException {
-        file.read();
+        file.read(cached.position(), target.remaining());
         return cached.read(target);
     }
 
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
         requireAligned(target, position);
-        file.read();
+        file.read(position, target.remaining());
         return cached.read(target, position);
     }
 
     @Override
     public long read(ByteBuffer[] targets, int offset, int length) throws IOException {
-        file.read();
+        file.read(cached.position(),
+                Stream.of(targets).skip(offset).limit(length).mapToInt(ByteBuffer::remaining).sum());
         return cached.read(targets, offset, length);
     }
 

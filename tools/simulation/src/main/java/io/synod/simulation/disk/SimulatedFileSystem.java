@@ -94,6 +94,11 @@ public final class SimulatedFileSystem extends FileSystem {
         medium.damage(SimulatedPath.unwrap(file), sectors -> sectors.flip(position, bit));
     }
 
+    /** Lets every read fail that covers one byte of a file, as a bad sector does. */
+    public void makeUnreadable(Path file, int position) throws IOException {
+        medium.makeUnreadable(SimulatedPath.unwrap(file), position);
+    }
+
     /** Makes some whole sectors of a file stale: they are as before their last write. */
     public void revert(Path file, int position, int bytes) throws IOException {
         medium.damage(SimulatedPath.unwrap(file), sectors -> sectors.revert(position, bytes));
@@ -102,6 +107,16 @@ public final class SimulatedFileSystem extends FileSystem {
     /** Leaves in a directory what was synced, and a random part of the rest. The directory stands for a volume. */
     public void cutPower(Path volume, SeededRandom random) throws IOException {
         medium.cutPower(SimulatedPath.unwrap(volume), random);
+    }
+
+    /** Returns how many reads the channels have made. */
+    public long reads() {
+        return medium.reads();
+    }
+
+    /** Returns how many bytes those reads have covered. */
+    public long bytesRead() {
+        return medium.bytesRead();
     }
 
     /** Returns how many channels were opened and not closed. */

@@ -40,7 +40,8 @@ class LogSweepTests {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"APPENDS", "NOTE", "REWRITE", "TRUNCATION", "SKIP"})
+    @EnumSource(names = {"APPENDS", "NOTE", "REWRITE", "REWRITE_OF_SNAPSHOT", "TRUNCATION", "TRUNCATION_AMID_APPENDS",
+            "SKIP"})
     void someStepsMeetAFault(Scene scene) throws IOException, InterruptedException {
         assertThat(Fault.POWER_CUT.sweep(scene, 4, 1)).isPositive();
         assertThat(Fault.FAILED_SYNC.sweep(scene, 2, 0)).isPositive();
