@@ -264,13 +264,51 @@ class LogFilesTests {
     }
 
     @Test
-    void theCheckOfACopyReachesALastSegmentOfOneInstance() throws IOException {
+    void aCopyAndItsCheckReachALastSegmentOfOneInstance() throws IOException {
         log.changes().inLog(8).append(1).commit();
+        assertThat(ModelledLog.contentOf(log.copy(1))).isEqualTo(log.model);
         log.table.close();
-        Files.delete(log.segments().getLast());
+        new StoredFile(log.segments().getLast()).flip(100);
 
         try (SegmentedCopy copy = SegmentedCopy.open(log.directory)) {
-            assertThatThrownBy(() -> copy.requireWhole(InstanceRanges.NONE, _ -> true)).hasMessageContaining("15");
+            assertThatThrownBy(() -> copy.requireWhole(InstanceRanges.NONE, _ -> true))
+                    .hasMessageContaining(log.segments().getLast() + " is damaged");
         }
+    }
+
+    @Test
+    void aCheckFindsThatAnOpenFileIsMissingAndAReadFindsItOnceItIsBack() throws IOException, InterruptedException {
+        log.requireWhole();
+        Files.delete(rig.segment(1).path);
+        assertThat(log.table.check(7).what()).isEqualTo(rig.segment(1).path + " is missing");
+
+        rig.segment(1).putBack();
+
+        log.requireWhole();
+    }
+
+    @Test
+    void aReplacedSnapshotThatComesBackIsDeleted() throws IOException, InterruptedException {
+        log.rewriteSnapshot(3);
+        for (StoredFile file : rig.files.stream().filter(StoredFile::isSnapshot).toList()) {
+            file.putBack();
+        }
+
+        log.purge();
+
+        assertThat(log.remnants).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"state-a,state-b", "state-b,state-a"})
+    void oneUnreadableStateIsPassedOverAndTwoRefuseTheStart(String one, String other) throws IOException {
+        log.table.close();
+        rig.disk.makeUnreadable(log.directory.resolve(one), 0);
+        assertThat(ModelledLog.contentOf(log.directory)).isEqualTo(log.model);
+
+        rig.disk.makeUnreadable(log.directory.resolve(other), 0);
+
+        assertThatThrownBy(log::open).hasMessageContaining("cannot be read: Input/output error");
+        assertThat(log.remnants).isEmpty();
     }
 }

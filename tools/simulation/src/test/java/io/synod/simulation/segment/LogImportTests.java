@@ -56,6 +56,7 @@ class LogImportTests {
                 .containsExactly("1-1", "7-2", "10-3", "12-4");
         try (SegmentedLog opened = SegmentedLog.open(imported, ModelledLog.IDENTITY, log, 4_500)) {
             assertThat(Content.of(opened)).isEqualTo(log.model);
+            assertThat(opened.check(1).what()).as("a full segment has its table").isEmpty();
         }
     }
 
