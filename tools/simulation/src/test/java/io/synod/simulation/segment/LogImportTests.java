@@ -31,7 +31,7 @@ class LogImportTests {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
-    void anImportIsDurableAndHasTheContentWithItsHoles(int seed) throws IOException {
+    void anImportIsDurableAndHasTheContentWithItsHoles(int seed) throws IOException, InterruptedException {
         log.changes().append(3).snapshot().append(11).note(9).commit();
         log.model.records().remove(9L);
         try (LogImport copy = new LogImport(imported, ModelledLog.IDENTITY, log.table.load(), 4_500)) {
