@@ -94,7 +94,7 @@ public final class SimulatedFileSystem extends FileSystem {
         medium.damage(SimulatedPath.unwrap(file), sectors -> sectors.flip(position, bit));
     }
 
-    /** Lets every read fail that covers one byte of a file, as a bad sector does. */
+    /** Lets every read of a channel fail that covers one byte of a file, as a bad sector does. */
     public void makeUnreadable(Path file, int position) throws IOException {
         medium.makeUnreadable(SimulatedPath.unwrap(file), position);
     }

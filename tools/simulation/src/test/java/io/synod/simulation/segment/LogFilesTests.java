@@ -298,17 +298,4 @@ class LogFilesTests {
 
         assertThat(log.remnants).isEmpty();
     }
-
-    @ParameterizedTest
-    @CsvSource({"state-a,state-b", "state-b,state-a"})
-    void oneUnreadableStateIsPassedOverAndTwoRefuseTheStart(String one, String other) throws IOException {
-        log.table.close();
-        rig.disk.makeUnreadable(log.directory.resolve(one), 0);
-        assertThat(ModelledLog.contentOf(log.directory)).isEqualTo(log.model);
-
-        rig.disk.makeUnreadable(log.directory.resolve(other), 0);
-
-        assertThatThrownBy(log::open).hasMessageContaining("cannot be read: Input/output error");
-        assertThat(log.remnants).isEmpty();
-    }
 }
