@@ -1,7 +1,6 @@
 package io.synod.node.learner.peer;
 
 import io.synod.checkpoint.Checkpoint;
-import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.state.BufferedValues;
 import io.synod.node.learner.checkpoint.CheckpointDeletion;
@@ -31,15 +30,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Asks one learner ({@link PeerServer}) for its log and snapshots. One part of the log is in memory at a time. */
+/** Asks one learner ({@link PeerServer}) for its log and snapshots. */
 public record PeerSource(URI peer, PeerCalls peers) {
-
-    /** Takes a part of the log. */
-    @FunctionalInterface
-    interface LogConsumer {
-        /** Takes the batches of consecutive instances, and waits for room if there is none. */
-        void accept(LogId logId, long first, List<Bytes> batches) throws IOException, InterruptedException;
-    }
 
     /** The peer, or a proxy before it, cannot serve the request now. That says nothing about what the peer has. */
     static final class UnavailableException extends IOException {
@@ -67,13 +59,6 @@ public record PeerSource(URI peer, PeerCalls peers) {
     private static final int CONNECT_MILLIS_MAX = 3_000;
     /** The longest time for which a peer may be silent, also in the middle of an answer. */
     private static final int SILENT_MILLIS_MAX = 10_000;
-    private static final int PIECE_INSTANCES = 256;
-    private static final int PIECE_BYTES = 1 << 20;
-    private static final int FIRST_RANGE_INSTANCES = 32;
-    private static final int RANGE_INSTANCES_MAX = 8_192;
-    private static final int RANGE_GROWTH = 4;
-    /** After so many bytes the caller decides again whether it needs more, and from whom. */
-    private static final long TURN_BYTES = 64L << 20;
     private static final int SNAPSHOT_TRIES = 5;
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final int HEX = 16;
@@ -111,49 +96,8 @@ public record PeerSource(URI peer, PeerCalls peers) {
      * @return how many instances came; 0 if the peer's log ends before the instance
      * @throws GoneException if the peer has dropped the instance, or cannot read it
      */
-    long fetchFrom(long from, LogConsumer consumer) throws IOException, InterruptedException {
-        HeldLog held = held();
-        InstanceRanges readable = held.holding().readable();
-        // A holding names only what is stored, and the peer may have the instance in its memory all the same.
-        long last = readable.contains(from) ? readable.around(from).last() : from;
-        long next = from;
-        long count = FIRST_RANGE_INSTANCES;
-        for (long bytes = 0; next <= last && bytes < TURN_BYTES;) {
-            InstanceRanges.Range asked = new InstanceRanges.Range(next, Math.min(last, next + count - 1));
-            LogPart part = fetch(held.log(), asked, LogPart.BYTES_MAX);
-            int given = part.instances().size();
-            if (given == asked.count()) {
-                handOver(held.log(), part.instances(), consumer);
-                next += given;
-                bytes += part.bytes();
-                // The next range aims at half of an answer's bytes, so that larger instances usually fit too.
-                count = Math.clamp(given * (LogPart.BYTES_MAX / 2) / part.bytes(), 1,
-                        Math.min(RANGE_GROWTH * count, RANGE_INSTANCES_MAX));
-            } else if (asked.count() > 1) {
-                // The answer has only the end of the range, for its size or for a hole, and the beginning is due.
-                count = Math.max(1, given / 2);
-            } else {
-                break;
-            }
-        }
-        if (next == from && from <= held.holding().last()) {
-            throw new GoneException(peer + " does not have instance " + from);
-        }
-        return next - from;
-    }
-
-    /** The learner's loop takes each piece in one round, so the pieces are small. */
-    private static void handOver(LogId log, List<Delivered> instances, LogConsumer consumer)
-            throws IOException, InterruptedException {
-        for (int at = 0; at < instances.size();) {
-            long first = instances.get(at).instance();
-            List<Bytes> piece = new ArrayList<>();
-            for (long bytes = 0; at < instances.size() && piece.size() < PIECE_INSTANCES && bytes < PIECE_BYTES; at++) {
-                piece.add(instances.get(at).batch());
-                bytes += piece.getLast().length();
-            }
-            consumer.accept(log, first, piece);
-        }
+    long fetchFrom(long from, LogDownload.LogConsumer consumer) throws IOException, InterruptedException {
+        return new LogDownload(this, held(), from).into(consumer);
     }
 
     /**

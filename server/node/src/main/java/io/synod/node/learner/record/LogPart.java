@@ -45,8 +45,10 @@ public record LogPart(List<Delivered> instances, long erasedThrough) {
                 .allocate(
                         Math.toIntExact(Long.BYTES + bytes() + (long) instances.size() * (Long.BYTES + Integer.BYTES)))
                 .putLong(erasedThrough);
-        instances
-                .forEach(one -> out.putLong(one.instance()).putInt(LogRecords.length(one)).put(LogRecords.record(one)));
+        for (Delivered one : instances) {
+            out.putLong(one.instance()).putInt(LogRecords.length(one));
+            LogRecords.parts(one).forEach(out::put);
+        }
         return out.array();
     }
 

@@ -2,6 +2,7 @@ package io.synod.node.learner.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -62,6 +63,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -193,7 +195,7 @@ class PeerTransferTests {
     private Memberships known = membership(1, Levels.OLDEST);
     private volatile PeerServer peerServer = peerServer(Checkpoints.NONE);
     private volatile Holding holding = Holding.inMemory(FIRST, LAST);
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> asked = new CopyOnWriteArrayList<>();
     private UnaryOperator<byte[]> damage = bytes -> bytes;
     private Consumer<Headers> change = _ -> {};
     private HttpServer server;
@@ -285,6 +287,15 @@ class PeerTransferTests {
         assertThat(take(FIRST)).isEqualTo(log(FIRST));
         assertThat(take(LAST)).isEqualTo(log(LAST));
         assertThat(take(LAST + 1)).isEmpty();
+    }
+
+    @Test
+    void twoRangesAreUnderWayWhileTheLearnerTakesOne() throws Exception {
+        var _ = source.fetchFrom(FIRST, (_, first, _) -> {
+            if (first == FIRST) {
+                await().until(() -> asked.stream().filter(call -> call.startsWith("/peer/records")).count() == 3);
+            }
+        });
     }
 
     @Test
