@@ -10,6 +10,7 @@ import io.synod.node.learner.segment.SegmentedCopy;
 import io.synod.node.learner.segment.SegmentedLog;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
+import io.synod.protocol.LogId;
 import io.synod.retention.Retention.Mark;
 import io.synod.simulation.disk.SimulatedFileSystem.Operation;
 import io.synod.simulation.random.SeededRandom;
@@ -222,6 +223,17 @@ class LogFilesTests {
         assertThat(List.of(withSegments.first(), withSegments.last())).containsExactly(9L, 14L);
         assertThat(List.of(withSnapshots.first(), withSnapshots.last())).containsExactly(9L, 8L);
         assertThat(withSnapshots.log()).isEqualTo(log.model.log());
+    }
+
+    @Test
+    void filesWithoutAStateAreOfTheLogOfTheirNewestSegment() throws IOException {
+        LogId earlier = log.model.log();
+        log.changes().inLog(8).append(1).commit();
+        log.table.close();
+        Files.delete(log.directory.resolve("state-a"));
+        Files.delete(log.directory.resolve("state-b"));
+
+        assertThat(ModelledLog.contentOf(log.directory).log()).isEqualTo(log.model.log()).isNotEqualTo(earlier);
     }
 
     @Test
