@@ -16,6 +16,7 @@ import io.synod.cli.local.UpCommand;
 import io.synod.cli.log.ConsumersCommand;
 import io.synod.cli.log.EraseCommand;
 import io.synod.cli.log.ErasuresCommand;
+import io.synod.cli.log.LocksCommand;
 import io.synod.cli.log.ObjectsCommand;
 import io.synod.cli.log.RejoinCommand;
 import io.synod.cli.log.RetentionCommand;
@@ -89,7 +90,7 @@ public final class SynodCommand implements Runnable {
             StopCommand.class, RestartCommand.class, StatusCommand.class, MembersCommand.class, UpgradeCommand.class,
             LogsCommand.class, SubmitCommand.class, TailCommand.class, TrimCommand.class, StreamsCommand.class,
             EraseCommand.class, ErasuresCommand.class, RetentionCommand.class, ConsumersCommand.class,
-            ObjectsCommand.class, ExportCommand.class, ImportCommand.class, RejoinCommand.class,
+            ObjectsCommand.class, LocksCommand.class, ExportCommand.class, ImportCommand.class, RejoinCommand.class,
             ScrubCommand.class, RepairCommand.class,
             RecoverCommand.class, BackupCommand.class, RestoreCommand.class, KeygenCommand.class, BenchCommand.class,
             KclientCommand.class, LearnerCommand.class, SimulatePlaceholder.class, TokenCommand.class,
@@ -98,7 +99,7 @@ public final class SynodCommand implements Runnable {
     /** The help lists the commands under these headings. */
     private static final List<Map.Entry<String, String>> TASKS = List.of(
             Map.entry("Run a cluster on this host", "demo up start stop restart logs"),
-            Map.entry("Write and read the log", "submit tail streams consumers objects export import"),
+            Map.entry("Write and read the log", "submit tail streams consumers objects locks export import"),
             Map.entry("Deploy and secure a cluster", "init run keygen token secrets"),
             Map.entry("Watch and change a cluster", "status members upgrade"),
             Map.entry("Drop and erase values", "retention trim erase erasures"),

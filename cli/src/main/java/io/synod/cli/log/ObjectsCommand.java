@@ -182,6 +182,15 @@ public final class ObjectsCommand extends Subcommand {
         return newest.values();
     }
 
+    /** Returns the names of the objects that have a state in a snapshot. */
+    static List<String> storedNames(ClusterAccess access) throws InterruptedException {
+        return names(present(list(access, GRACE_NANOS)));
+    }
+
+    private static List<Listed> present(Collection<Listed> objects) {
+        return objects.stream().filter(object -> object.bytes > ObjectLayout.HEADER_BYTES).toList();
+    }
+
     private static List<String> names(Collection<Listed> objects) {
         return objects.stream().map(Listed::name).filter(listed -> !listed.isEmpty()).toList();
     }
@@ -196,7 +205,7 @@ public final class ObjectsCommand extends Subcommand {
     }
 
     private static void print(Collection<Listed> objects, PrintWriter out) {
-        List<Listed> present = objects.stream().filter(object -> object.bytes > ObjectLayout.HEADER_BYTES).toList();
+        List<Listed> present = present(objects);
         if (present.isEmpty()) {
             out.println("no replicated object has a snapshot");
             return;

@@ -2,6 +2,7 @@ package io.synod.cli.remote;
 
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.append.Submitter;
+import io.synod.internal.attach.Attachment;
 import io.synod.internal.read.learner.Learners;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +39,9 @@ public interface ClusterAccess extends AutoCloseable {
 
     /** Makes a submitter that does not run yet. */
     Submitter submitter();
+
+    /** Returns what a connection of the library needs. Only {@link #close} ends it. */
+    Attachment attach();
 
     /** Returns the size of the largest value that is worth sending, in bytes. */
     int valueBytesMax();

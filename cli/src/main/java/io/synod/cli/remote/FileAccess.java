@@ -6,6 +6,7 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.append.NodeSubmitter;
 import io.synod.internal.append.Submitter;
+import io.synod.internal.attach.Attachment;
 import io.synod.internal.read.learner.Learners;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -72,6 +73,12 @@ final class FileAccess implements ClusterAccess {
     @Override
     public Submitter submitter() {
         return new NodeSubmitter(role -> ClientNode.of(file, role), tuning.apply(file.clientSettings()));
+    }
+
+    @Override
+    public Attachment attach() {
+        return Attachment.ofNodes(() -> tuning.apply(file.clientSettings()), role -> ClientNode.of(file, role),
+                knownLearners(), Attachment.temporaryDirectory(), () -> {});
     }
 
     @Override

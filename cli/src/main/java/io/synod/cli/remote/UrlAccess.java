@@ -105,6 +105,11 @@ final class UrlAccess implements ClusterAccess {
     }
 
     @Override
+    public Attachment attach() {
+        return new Attachment(attachment.clients(), attachment.learners(), attachment.scratch(), () -> {});
+    }
+
+    @Override
     public int valueBytesMax() {
         return LogExtent.at(learner).valueBytesMax();
     }

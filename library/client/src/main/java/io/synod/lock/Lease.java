@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -22,8 +23,11 @@ public final class Lease implements AutoCloseable {
     private final boolean renewed;
     /** Held while a renewal is sent, so that renewals reach the log in the order in which this process made them. */
     private final ReentrantLock sending = new ReentrantLock();
-    /** Its monitor guards it, and is never held while a renewal is sent. */
+    /** Its monitor guards it, and is never held while a renewal is sent. Whoever may shorten it notifies. */
     private final LeaseTerm term;
+
+    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private final AtomicBoolean isWatched = new AtomicBoolean();
 
     Lease(Locks locks, String key, long fencingNumber, LeaseTerm term, boolean renewed) {
         this.locks = locks;
@@ -78,6 +82,38 @@ public final class Lease implements AutoCloseable {
      */
     public Duration remaining() {
         return Duration.ofNanos(remainingNanos());
+    }
+
+    /**
+     * Returns a future that completes as soon as {@link #isHeld} is false: when no renewal was confirmed in time, when
+     * the cluster reports the lock as lost, or when the lease or its {@link Locks} are closed. If renewals fail, the
+     * future completes a tenth of the lease before another process can get the lock. Close the lease then, since a late
+     * renewal could still extend it. Callbacks run on a thread of their own, and may block.
+     */
+    public CompletableFuture<Void> onLoss() {
+        if (isWatched.compareAndSet(false, true)) {
+            watch();
+        }
+        return lost.copy();
+    }
+
+    private void watch() {
+        var unused = Scheduler.SYSTEM.start("synod-lease-watch", () -> {
+            try {
+                awaitLoss();
+                lost.complete(null);
+            } catch (InterruptedException e) {
+                lost.completeExceptionally(e);
+            }
+        });
+    }
+
+    private void awaitLoss() throws InterruptedException {
+        synchronized (term) {
+            for (long left = remainingNanos(); left > 0; left = remainingNanos()) {
+                TimeUnit.NANOSECONDS.timedWait(term, left);
+            }
+        }
     }
 
     private long remainingNanos() {
@@ -160,6 +196,7 @@ public final class Lease implements AutoCloseable {
 
     private LeaseTerm.Renewal begin(long millis) {
         synchronized (term) {
+            term.notifyAll();
             return term.renew(millis, System.nanoTime());
         }
     }
@@ -171,6 +208,7 @@ public final class Lease implements AutoCloseable {
     private void answered(LeaseTerm.Renewal renewal, boolean held) {
         synchronized (term) {
             term.onRenewed(renewal, held);
+            term.notifyAll();
         }
         if (!held) {
             locks.forget(this);
@@ -183,6 +221,7 @@ public final class Lease implements AutoCloseable {
         boolean releases;
         synchronized (term) {
             releases = term.end();
+            term.notifyAll();
         }
         if (releases) {
             locks.release(this);

@@ -10,9 +10,12 @@ import io.synod.lock.internal.LeaseTerm;
 import io.synod.lock.internal.LockTable;
 import io.synod.lock.internal.LockTable.Holder;
 import io.synod.lock.internal.LocksInMemory;
+import io.synod.lock.internal.OpenWork;
 import io.synod.lock.internal.Pollers;
 import io.synod.lock.internal.SilenceTimers;
 import io.synod.runtime.thread.PeriodicTask;
+import io.synod.runtime.thread.ThisProcess;
+import io.synod.runtime.thread.Threads;
 import io.synod.submission.concurrent.Workers;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -21,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each lock is a lease, so a process that ends or hangs loses its locks. When a waiting process has seen no renewal
  * for the length of the lease, it takes the lock from the holder. The waiting process measures that time with its own
  * clock. If the last renewal came before the waiting process started, that process uses the timestamps in the log
- * instead.
+ * instead. Waiting processes that have died delay the next holder by one lease together.
  *
  * <p>Waiting writes nothing to the log, even if a caller polls. A process that waits for a lock again within ten
  * seconds after a wait in vain stays in the queue between its further calls.
@@ -57,6 +62,9 @@ public final class Locks implements AutoCloseable {
     public static final Duration LEASE = Duration.ofSeconds(10);
 
     private static final Duration BETWEEN_RENEWALS = Duration.ofMillis(100);
+
+    /** Without a quorum, the requests cannot be withdrawn, and closing must still end. */
+    private static final Duration WITHDRAWAL_MAX = Duration.ofSeconds(2);
 
     private record LockId(Synod synod, String name, String key) {}
 
@@ -80,17 +88,32 @@ public final class Locks implements AutoCloseable {
     /** Releases the locks that were granted to callers who no longer wait. Sending a release may block. */
     private final Workers releasing = new Workers("synod-release", 1);
 
+    private final OpenWork work = new OpenWork();
+    private final OwnName ownName;
     private volatile boolean isEnded;
+
+    /**
+     * Opens a set of locks for use in this process, which others see by its process id and its host's name.
+     *
+     * @param name the name of the set of locks in the log. All processes that share the locks must use the same name
+     */
+    public Locks(Synod synod, String name) {
+        this(synod, name, ThisProcess.name());
+    }
 
     /**
      * Opens a set of locks for use in this process.
      *
      * @param name the name of the set of locks in the log. All processes that share the locks must use the same name
+     * @param processName what {@link #status} calls this process, such as the address at which it serves. It need not
+     *     be unique
      */
-    public Locks(Synod synod, String name) {
+    public Locks(Synod synod, String name, String processName) {
+        Objects.requireNonNull(processName, "processName");
         this.synod = synod;
         this.name = name;
         replicated = replicate(synod, name, new LocksInMemory(this::granted, new LocksInMemory.Clocks() {}), this::end);
+        ownName = new OwnName(replicated, process, processName, this::holdName, work);
         renewals.start(this::tick, BETWEEN_RENEWALS, BETWEEN_RENEWALS);
     }
 
@@ -157,7 +180,10 @@ public final class Locks implements AutoCloseable {
         long waitNanos = Math.clamp(TimeUnit.NANOSECONDS.convert(wait), 0, Long.MAX_VALUE / 2);
         Acquisition call = new Acquisition(key, leaseMillis, waitNanos, silenceTimers, pollers,
                 numbers::incrementAndGet, System.nanoTime());
+        work.begin();
         try {
+            requireOpen();
+            ownName.publish();
             Step.Granted granted = follow(call, key, leaseMillis);
             if (granted == null) {
                 return null;
@@ -179,7 +205,41 @@ public final class Locks implements AutoCloseable {
                 throw (InterruptedException) new InterruptedException(e.getMessage()).initCause(e);
             }
             throw e;
+        } finally {
+            work.end();
         }
+    }
+
+    /**
+     * Returns who holds a lock and who waits for it; nothing if the lock is free. The result reflects every change that
+     * was complete before the call, and the call writes nothing to the log.
+     *
+     * @throws SynodException if the cluster did not answer
+     */
+    public Optional<LockStatus> status(String key) {
+        return statuses(Objects.requireNonNull(key, "key")).findFirst();
+    }
+
+    /**
+     * Returns the {@link #status} of every lock that is held, in the order of the keys.
+     *
+     * @throws SynodException if the cluster did not answer
+     */
+    public List<LockStatus> list() {
+        return statuses(null).toList();
+    }
+
+    private Stream<LockStatus> statuses(@Nullable String key) {
+        return replicated.read().list(key).stream()
+                .map(lock -> new LockStatus(lock.key(), lock.holder(), lock.fence(), lock.waiters()));
+    }
+
+    /** Runs on the copy's thread, where code must not wait. */
+    private Lease holdName(String key, long fence, LeaseTerm term) {
+        Lease lease = new Lease(this, key, fence, term, true);
+        held.add(lease);
+        inBackground(ownName::removeLapsed);
+        return lease;
     }
 
     /** Takes the steps of a call. Returns null if the lock did not become free in time. */
@@ -195,6 +255,8 @@ public final class Locks implements AutoCloseable {
                     turn = new CompletableFuture<>();
                     waiting.put(registered, turn);
                 }
+                // A turn that was registered after the end of these locks would never be failed.
+                requireOpen();
                 step = take(step, call, key, leaseMillis);
             }
         } finally {
@@ -217,7 +279,14 @@ public final class Locks implements AutoCloseable {
                 SilenceTimers.Holding holder = holding(key, isLinearizable);
                 yield decide(now -> call.onHolder(holder, now));
             }
-            case Step.Expire(long fence, long renewalCount) -> {
+            case Step.AskAhead(long number) -> {
+                List<LockTable.Waiter> ahead = replicated.local().ahead(key, process, number);
+                yield decide(now -> call.onAhead(ahead, now));
+            }
+            case Step.Expire(long fence, long renewalCount, List<LockTable.Waiter> silent) -> {
+                for (LockTable.Waiter waiter : silent) {
+                    var unused = replicated.asyncWithNext(table -> table.leave(key, waiter.process(), waiter.number()));
+                }
                 table().expire(key, fence, renewalCount);
                 yield decide(call::onExpired);
             }
@@ -265,10 +334,13 @@ public final class Locks implements AutoCloseable {
      */
     private void withdraw(String key, long number) {
         try {
-            var unused = replicated.asyncWithNext(table -> table.leave(key, process, number)).thenAccept(fence -> {
-                if (fence != 0) {
-                    releasing.execute(() -> release(key, fence));
+            CompletableFuture<Long> left = replicated.asyncWithNext(table -> table.leave(key, process, number));
+            work.begin();
+            var unused = left.whenComplete((fence, failure) -> {
+                if (failure == null && fence != 0) {
+                    inBackground(() -> release(key, fence));
                 }
+                work.end();
             });
         } catch (SynodException ignored) {
             // The copy has stopped, and the caller gets an exception anyway. The lease will run out by itself.
@@ -277,6 +349,19 @@ public final class Locks implements AutoCloseable {
 
     private void withdraw(List<Pollers.Request> requests) {
         requests.forEach(request -> withdraw(request.key(), request.number()));
+    }
+
+    private void inBackground(Runnable sends) {
+        work.begin();
+        releasing.execute(() -> {
+            try {
+                sends.run();
+            } catch (SynodException ignored) {
+                // The copy has stopped, and has reported that.
+            } finally {
+                work.end();
+            }
+        });
     }
 
     private void granted(Holder holder) {
@@ -289,7 +374,7 @@ public final class Locks implements AutoCloseable {
         }
         // A call that ends just now either finds its turn completed, or has already handed its request to the pollers.
         for (Pollers.Request unwanted : decide(now -> pollers.takeGranted(holder.number()))) {
-            releasing.execute(() -> release(unwanted.key(), holder.fence()));
+            inBackground(() -> release(unwanted.key(), holder.fence()));
         }
     }
 
@@ -300,6 +385,12 @@ public final class Locks implements AutoCloseable {
         } catch (TimeoutException ignored) {
             return 0;
         } catch (ExecutionException ignored) {
+            throw closed();
+        }
+    }
+
+    private void requireOpen() {
+        if (isEnded) {
             throw closed();
         }
     }
@@ -350,23 +441,32 @@ public final class Locks implements AutoCloseable {
         }
     }
 
-    /** Stops the renewals, fails the calls that wait for a lock, and gives up the places of pollers. */
+    /** Stops the renewals, fails the calls that wait for a lock, and takes their requests out of the queues. */
     private void end() {
+        boolean wasOpen = !isEnded;
         isEnded = true;
         renewals.close();
         waiting.values().forEach(turn -> turn.completeExceptionally(new IllegalStateException("closed")));
         withdraw(decide(now -> pollers.takeAll()));
+        if (wasOpen) {
+            work.awaitNone(WITHDRAWAL_MAX);
+            // A poller's call that ended meanwhile has left its request behind.
+            withdraw(decide(now -> pollers.takeAll()));
+        }
         releasing.endThreads();
     }
 
     /**
      * Releases all locks that were acquired through this {@code Locks} object, and closes the object. Calls that wait
-     * for a lock fail with a {@link SynodException}. After the {@link Synod} was closed, this method does nothing.
+     * for a lock fail with a {@link SynodException}, and leave their queues; this method waits up to two seconds for
+     * that. After the {@link Synod} was closed, this method does nothing.
      */
     @Override
     public void close() {
-        end();
-        held.forEach(Lease::close);
-        replicated.close();
+        Threads.despiteInterrupt(() -> {
+            end();
+            held.forEach(Lease::close);
+            replicated.close();
+        });
     }
 }

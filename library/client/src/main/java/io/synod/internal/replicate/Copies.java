@@ -12,14 +12,11 @@ import io.synod.internal.replicate.snapshot.SnapshotStore;
 import io.synod.internal.state.memory.Spool;
 import io.synod.learner.output.ReadIndex;
 import io.synod.protocol.LogId;
+import io.synod.runtime.thread.ThisProcess;
 import io.synod.submission.outcome.ValueOutcome;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the copies of one connection, and holds what they share. Thread-safe. */
@@ -63,16 +60,6 @@ public final class Copies {
         }
     }
 
-    /** Asking DNS for this host's name may take seconds, so only what the system tells at once is used. */
-    private static String hostName() {
-        try {
-            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-        } catch (IOException e) {
-            return Stream.of("COMPUTERNAME", "HOSTNAME").map(System::getenv).filter(Objects::nonNull).findFirst()
-                    .orElse("a host without a name");
-        }
-    }
-
     private final class Host implements CopyHost {
         private volatile @Nullable String process;
 
@@ -85,7 +72,7 @@ public final class Copies {
         public String process() {
             String known = process;
             if (known == null) {
-                known = "process " + ProcessHandle.current().pid() + " on " + hostName();
+                known = ThisProcess.name();
                 process = known;
             }
             return known;

@@ -1,6 +1,7 @@
 package io.synod.lock.internal;
 
 import io.synod.role.Deterministic;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -13,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Asking again for a lock that is still held writes nothing to the log. A call that does not wait reads the holder
  * first. A call that waits takes over the request that {@link Pollers} has kept from the call before.
+ *
+ * <p>When a lease runs out, the first waiter that lives takes the lock. Each waiter gives those before it a grace in
+ * which to do that, and then removes them from the queue. So dead waiters cost one lease together, although waiters
+ * write no sign of life. A waiter that was only slow finds itself removed, and asks again.
  */
 @Deterministic
 public final class Acquisition {
@@ -29,6 +34,11 @@ public final class Acquisition {
      */
     private static final long POLLER_LEASE_MILLIS_MAX = 10_000;
 
+    /** A waiter's grace approaches this time, or a fifth of a shorter lease, the more requests are before it. */
+    private static final long GRACE_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
+    private static final int GRACES_IN_LEASE = 5;
+
     /** What the caller does next. */
     public sealed interface Step {
 
@@ -38,8 +48,11 @@ public final class Acquisition {
         /** Reads the lock's holder from this process's copy, for {@link #onHolder}. */
         record Look(boolean isLinearizable) implements Step {}
 
-        /** Runs the command {@code expire}, for {@link #onExpired}. */
-        record Expire(long fence, long renewals) implements Step {}
+        /** Asks this process's copy for the requests before this one, for {@link #onAhead}. */
+        record AskAhead(long number) implements Step {}
+
+        /** Runs the command {@code leave} for each silent request, and then {@code expire}, for {@link #onExpired}. */
+        record Expire(long fence, long renewals, List<LockTable.Waiter> silent) implements Step {}
 
         /** Waits so long at most for this process's copy to grant the request, for {@link #onAwaited}. */
         record Await(long nanos) implements Step {}
@@ -82,6 +95,7 @@ public final class Acquisition {
     /** Whether an earlier call has made the present request. */
     private boolean isInherited;
     private boolean isFirstAnswer;
+    private SilenceTimers.@Nullable Holding lapsed;
     private long fence;
     private @Nullable LeaseTerm term;
     private int confirmations;
@@ -162,7 +176,22 @@ public final class Acquisition {
             return afterLook(0, nowNanos);
         }
         long leftNanos = silenceTimers.leftNanos(key, holder, nowNanos);
-        return leftNanos > 0 ? afterLook(leftNanos, nowNanos) : new Step.Expire(holder.fence(), holder.renewals());
+        if (leftNanos > 0) {
+            return afterLook(leftNanos, nowNanos);
+        }
+        lapsed = holder;
+        return new Step.AskAhead(number);
+    }
+
+    /** Takes the requests before this one in the queue of a lock whose lease has run out. */
+    public Step onAhead(List<LockTable.Waiter> ahead, long nowNanos) {
+        SilenceTimers.Holding holder = Objects.requireNonNull(lapsed);
+        long mostNanos =
+                Math.min(GRACE_NANOS_MAX, TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()) / GRACES_IN_LEASE);
+        // The grace grows with the place, so that of two living waiters the earlier one acts first.
+        long leftNanos = mostNanos * ahead.size() / (ahead.size() + 1) - silenceTimers.overdueNanos(key, nowNanos);
+        return leftNanos > 0 ? afterLook(leftNanos, nowNanos)
+                : new Step.Expire(holder.fence(), holder.renewals(), ahead);
     }
 
     /** Says that {@link Step.Expire} has run, whether or not it took the lock from the holder. */

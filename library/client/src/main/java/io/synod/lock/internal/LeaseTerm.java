@@ -32,7 +32,7 @@ public final class LeaseTerm {
     private boolean isOver;
 
     /** @param sentNanos when the request for the lock was sent */
-    LeaseTerm(long sentNanos, long leaseMillis) {
+    public LeaseTerm(long sentNanos, long leaseMillis) {
         extend(sentNanos, leaseMillis);
     }
 

@@ -2,6 +2,7 @@ package io.synod.lock.internal;
 
 import io.synod.Command;
 import io.synod.Query;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,15 @@ public interface LockTable {
      * @param leaseMillis how long the holder keeps the lock without a renewal
      */
     record Holder(long process, long number, long fence, long renewals, long leaseMillis) {}
+
+    /** A request in a lock's queue. */
+    record Waiter(long process, long number) {}
+
+    /** A held lock, with the names of its holder and of its waiters in their order. */
+    record Listed(String key, String holder, long fence, List<String> waiters) {}
+
+    /** A lock whose lease has run out. */
+    record Lapsed(String key, long fence, long renewals) {}
 
     /**
      * Grants a free lock and returns the fencing number, or returns 0 if the lock is held. If the lock is held and
@@ -67,6 +77,18 @@ public interface LockTable {
      */
     @Query
     long silentMillis(String key, long fence, long renewals);
+
+    /** Returns the requests before one in the lock's queue; all of them if the queue does not have that request. */
+    @Query
+    List<Waiter> ahead(String key, long process, long number);
+
+    /** Returns the lock with a key if it is held, or all held locks in the order of their keys if the key is null. */
+    @Query
+    List<Listed> list(@Nullable String key);
+
+    /** Returns the locks of the {@link ProcessNames} that their processes no longer renew. */
+    @Query
+    List<Lapsed> lapsedNames();
 
     /** Returns the holder of the lock, or null if the lock is free. */
     @Query

@@ -2,10 +2,15 @@ package io.synod.lock.internal;
 
 import io.synod.CommandContext;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,6 +193,50 @@ public final class LocksInMemory implements LockTable {
         Lock lock = locks.get(key);
         return lock != null && lock.waiting.reversed().stream().takeWhile(waiting -> waiting.number < 0)
                 .anyMatch(waiting -> waiting.process == process && waiting.number == number);
+    }
+
+    @Override
+    public List<Waiter> ahead(String key, long process, long number) {
+        Lock lock = locks.get(key);
+        return lock == null ? List.of()
+                : lock.waiting.stream().takeWhile(waiting -> waiting.process != process || waiting.number != number)
+                        .map(waiting -> new Waiter(waiting.process, waiting.number)).toList();
+    }
+
+    @Override
+    public List<Listed> list(@Nullable String key) {
+        Map<Long, String> names = new HashMap<>();
+        forEachName((own, holder) -> names.put(holder.process(), ProcessNames.nameIn(own)));
+        List<Listed> listed = new ArrayList<>();
+        for (String one : key == null ? new TreeSet<>(locks.keySet()) : Set.of(key)) {
+            Lock lock = locks.get(one);
+            if (lock != null && lock.holder != null && !ProcessNames.isKey(one)) {
+                listed.add(new Listed(one, names.computeIfAbsent(lock.holder.process(), ProcessNames::unnamed),
+                        lock.holder.fence(), lock.waiting.stream()
+                                .map(waiting -> names.computeIfAbsent(waiting.process, ProcessNames::unnamed))
+                                .toList()));
+            }
+        }
+        return listed;
+    }
+
+    @Override
+    public List<Lapsed> lapsedNames() {
+        List<Lapsed> lapsed = new ArrayList<>();
+        forEachName((key, holder) -> {
+            if (silentMillis(key, holder.fence(), holder.renewals()) >= holder.leaseMillis()) {
+                lapsed.add(new Lapsed(key, holder.fence(), holder.renewals()));
+            }
+        });
+        return lapsed;
+    }
+
+    private void forEachName(BiConsumer<String, Holder> consumer) {
+        locks.forEach((key, lock) -> {
+            if (lock.holder != null && ProcessNames.isKey(key)) {
+                consumer.accept(key, lock.holder);
+            }
+        });
     }
 
     @Override

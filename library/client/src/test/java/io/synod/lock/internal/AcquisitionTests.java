@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.lock.internal.Acquisition.Step;
 import io.synod.lock.internal.LeaseTerm.Renewal;
+import io.synod.lock.internal.LockTable.Waiter;
 import io.synod.lock.internal.SilenceTimers.Holding;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AcquisitionTests {
 
@@ -50,7 +55,8 @@ class AcquisitionTests {
 
         Acquisition later = call(LEASE_MILLIS, 0, 3 * SECOND);
         assertThat(later.begin(3 * SECOND)).isEqualTo(new Step.Look(true));
-        assertThat(later.onHolder(OTHER, 3 * SECOND)).isEqualTo(new Step.Expire(4, 0));
+        assertThat(later.onHolder(OTHER, 3 * SECOND)).isEqualTo(new Step.AskAhead(0));
+        assertThat(later.onAhead(List.of(), 3 * SECOND)).isEqualTo(new Step.Expire(4, 0, List.of()));
         assertThat(later.onExpired(3 * SECOND)).isEqualTo(new Step.Acquire(2, LEASE_MILLIS, false));
         assertThat(later.onFence(5, 3 * SECOND)).isInstanceOfSatisfying(Step.Granted.class,
                 granted -> assertThat(granted.fence()).isEqualTo(5));
@@ -102,7 +108,33 @@ class AcquisitionTests {
         Acquisition call = refused(60 * SECOND, 0);
         assertThat(call.onHolder(silent, 0)).isEqualTo(new Step.Await(SECOND));
 
-        assertThat(call.onHolder(silent, SECOND)).isEqualTo(new Step.Expire(4, 0));
+        assertThat(call.onHolder(silent, SECOND)).isEqualTo(new Step.AskAhead(1));
+    }
+
+    /** The lease is of three seconds, so the grace approaches 600 ms. */
+    @ParameterizedTest
+    @CsvSource({"1, 300", "2, 400", "99, 594"})
+    void theWaitersBeforeARequestGetAGraceAndAreThenRemoved(int count, long graceMillis) {
+        List<Waiter> ahead = LongStream.rangeClosed(1, count).mapToObj(process -> new Waiter(process, 1)).toList();
+        long graceNanos = graceMillis * SECOND / 1_000;
+        Holding longDead = new Holding(4, 0, LEASE_MILLIS, 60_000);
+        Acquisition call = refused(60 * SECOND, 0);
+
+        assertThat(call.onHolder(longDead, 0)).isEqualTo(new Step.AskAhead(1));
+        assertThat(call.onAhead(ahead, 0)).isEqualTo(new Step.Await(graceNanos));
+        assertThat(call.onHolder(longDead, graceNanos)).isEqualTo(new Step.AskAhead(1));
+        assertThat(call.onAhead(ahead, graceNanos)).isEqualTo(new Step.Expire(4, 0, ahead));
+    }
+
+    @Test
+    void eachHolderThatFallsSilentBeginsANewGrace() {
+        List<Waiter> ahead = List.of(new Waiter(7, 1));
+        Acquisition call = refused(60 * SECOND, 0);
+        assertThat(call.onHolder(new Holding(4, 0, LEASE_MILLIS, LEASE_MILLIS), 0)).isEqualTo(new Step.AskAhead(1));
+
+        assertThat(call.onHolder(new Holding(5, 0, LEASE_MILLIS, LEASE_MILLIS), 9 * SECOND))
+                .isEqualTo(new Step.AskAhead(1));
+        assertThat(call.onAhead(ahead, 9 * SECOND)).isInstanceOf(Step.Await.class);
     }
 
     @Test

@@ -48,10 +48,10 @@ final class LockProgram extends Program {
         return false;
     }
 
-    /** A process that ends while it waits keeps its place in the queue, and then costs the others one lease. */
+    /** The processes that have ended while they waited cost the others one lease together, and a shorter grace. */
     @Override
     long leftoverNanos() {
-        return check().processes() * TimeUnit.MILLISECONDS.toNanos(LEASE_MILLIS_MAX);
+        return 2 * TimeUnit.MILLISECONDS.toNanos(LEASE_MILLIS_MAX);
     }
 
     /**

@@ -28,7 +28,6 @@ final class ObjectCheck {
     private long millis;
     private boolean hasTime;
     private int jumps;
-    private int processes;
 
     ObjectCheck(String object, Applications.Shared shared) {
         this.object = object;
@@ -37,15 +36,6 @@ final class ObjectCheck {
     }
 
     /** Returns the object's name. */
-    void countProcess() {
-        processes++;
-    }
-
-    /** Returns how many processes have started a copy of the object. */
-    int processes() {
-        return processes;
-    }
-
     String object() {
         return object;
     }

@@ -114,7 +114,6 @@ abstract class Program implements Application {
         String name = check.object() + "-" + number + "." + ++processes;
         SimulatedProcess started = new SimulatedProcess(name, host, random.fork(name), shared);
         started.note("starts on " + host.host());
-        check.countProcess();
         process = started;
         main = newMain(started);
         return main;

@@ -3,6 +3,7 @@ package io.synod.system.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.synod.lock.Lease;
 import io.synod.lock.Locks;
 import io.synod.system.support.Await;
 import io.synod.system.support.ProcessCluster;
@@ -181,10 +182,12 @@ class CommandsByUrlIT {
     @Tag(Tags.SLOW)
     void aLimitedOperatorManagesItsObject() throws InterruptedException {
         try (var application = io.synod.Synod.connect(url); Locks locks = new Locks(application, "shop-locks")) {
-            locks.acquire("door").close();
+            Lease door = locks.acquire("door");
             assertThat(shop("objects snapshot shop-locks")).contains("has a snapshot");
             assertThat(shop("objects activate shop-locks")).contains("active");
+            assertThat(shop("locks shop-locks")).containsPattern("door +process \\d+ on \\S+ +" + door.fencingNumber());
         }
+        assertThat(shop("locks shop-locks")).contains("no lock of 'shop-locks' is held");
         assertThat(shop("objects")).contains("shop-locks");
         String later = out("submit later");
         assertThat(shop("objects skip shop-locks " + later.substring(0, later.indexOf('\t')))).contains("pass over");
