@@ -25,6 +25,9 @@ spec:
     - ports:
         - {port: 53, protocol: UDP}
         - {port: 53, protocol: TCP}
+        # A policy sees the port of the pod behind a service, and the DNS of OpenShift listens on this one.
+        - {port: 5353, protocol: UDP}
+        - {port: 5353, protocol: TCP}
 ---
 # Source: synod/templates/network-policies.yaml
 apiVersion: networking.k8s.io/v1

@@ -1,6 +1,6 @@
 import type { Address } from './address.js';
 import { AuthError, InvalidRequestError, messageOf } from './errors.js';
-import { bodyOf, errorOfAnswer, Failure } from './problems.js';
+import { errorOfAnswer, Failure } from './problems.js';
 import { onAbort } from './signals.js';
 import type { Tokens } from './tokens.js';
 import type { HttpAnswer, HttpRequest, Socket, SocketEvents, Transport } from './transport.js';
@@ -33,15 +33,10 @@ export class BrowserTransport implements Transport {
   }
 
   async open(url: string, events: SocketEvents, signal: AbortSignal): Promise<Socket> {
-    const target = new URL(url);
     const base = url.slice(0, url.lastIndexOf('/ws/'));
     await this.tokens.renewForSocket();
-    if (this.tokens.authorization() !== undefined) {
-      // A page cannot put a header on a WebSocket, and a token must not stand in a URL.
-      const answer = await this.request({ method: 'POST', url: `${base}/api/tickets`, signal });
-      target.searchParams.set('ticket', (bodyOf(answer) as { ticket: string }).ticket);
-    }
-    const socket = await handshake(target.href.replace(/^http/, 'ws'), events, signal);
+    const protocols = protocolsFor(this.tokens.authorization()?.Authorization);
+    const socket = await handshake(url.replace(/^http/, 'ws'), protocols, events, signal);
     if (socket !== undefined) return socket;
     // A page does not see why a handshake failed. An append without a body needs the same role, and writes nothing.
     const headers = { 'Content-Type': 'application/json' };
@@ -60,10 +55,19 @@ export class BrowserTransport implements Transport {
   }
 }
 
-function handshake(url: string, events: SocketEvents, signal: AbortSignal): Promise<Socket | undefined> {
+/** A page cannot put a header on a WebSocket, and a token must not stand in a URL, so it goes as a subprotocol. */
+function protocolsFor(authorization: string | undefined): string[] {
+  if (authorization === undefined) return [];
+  const token = btoa(authorization.slice('Bearer '.length));
+  return ['synod.json.v1', `synod.bearer.${token.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`];
+}
+
+function handshake(
+  url: string, protocols: string[], events: SocketEvents, signal: AbortSignal,
+): Promise<Socket | undefined> {
   return new Promise((resolve) => {
     signal.throwIfAborted();
-    const socket = new WebSocket(url);
+    const socket = new WebSocket(url, protocols);
     const forget = onAbort(signal, () => socket.close());
     socket.onclose = () => resolve(undefined);
     socket.onopen = () => {

@@ -48,14 +48,14 @@ groups:
           summary: "{{ $labels.instance }} runs and does not vote"
 
       - alert: SynodAcceptorFull
-        expr: rate(paxos_acceptor_refusals_total[1m]) > 0
+        expr: rate(paxos_acceptor_refusals_total[3m]) > 0
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} refuses new instances: it is full, or its disk is, or is slow"
 
       - alert: SynodSlowCommits
-        expr: histogram_quantile(0.99, sum by (cluster, instance, le) (rate(paxos_acceptor_commit_seconds_bucket[1m]))) > 0.05
+        expr: histogram_quantile(0.99, sum by (cluster, instance, le) (rate(paxos_acceptor_commit_seconds_bucket[3m]))) > 0.05
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -187,7 +187,7 @@ groups:
       - alert: SynodDatagramsRejected
         expr: >-
           sum by (cluster, instance, reason)
-          (rate(paxos_datagrams_rejected_total{reason!~"seal|key_id|unsealed|sealed|not_tried"}[1m])) > 1
+          (rate(paxos_datagrams_rejected_total{reason!~"seal|key_id|unsealed|sealed|not_tried"}[3m])) > 1
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -197,7 +197,7 @@ groups:
       - alert: SynodForeignDatagrams
         expr: >-
           sum by (cluster, instance, reason)
-          (rate(paxos_datagrams_rejected_total{reason=~"seal|key_id|unsealed|sealed|not_tried"}[1m])) > 0.2
+          (rate(paxos_datagrams_rejected_total{reason=~"seal|key_id|unsealed|sealed|not_tried"}[3m])) > 0.2
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -225,7 +225,7 @@ groups:
           summary: Some services seal with another key than others, for an hour; a rotation was not carried through
 
       - alert: SynodDatagramsDropped
-        expr: rate(paxos_datagrams_dropped_total{where="receive_buffer"}[1m]) > 0
+        expr: rate(paxos_datagrams_dropped_total{where="receive_buffer"}[3m]) > 0
         for: 1m
         labels: {severity: warning}
         annotations:

@@ -504,7 +504,7 @@ tests:
       - eval_time: 50s
         alertname: SynodDatagramsRejected
         exp_alerts: []
-      - eval_time: 2m30s
+      - eval_time: 3m10s
         alertname: SynodDatagramsRejected
         exp_alerts:
           - exp_labels: {severity: "warning", instance: "acceptor-0", reason: "cluster"}
@@ -523,12 +523,12 @@ tests:
       - eval_time: 20s
         alertname: SynodForeignDatagrams
         exp_alerts: []
-      - eval_time: 2m30s
+      - eval_time: 3m10s
         alertname: SynodForeignDatagrams
         exp_alerts:
           - exp_labels: {severity: "critical", instance: "acceptor-0", reason: "unsealed"}
             exp_annotations: {summary: "acceptor-0 gets 1 datagrams a second that its keys do not open: unsealed"}
-      - eval_time: 2m30s
+      - eval_time: 3m10s
         alertname: SynodDatagramsRejected
         exp_alerts:
           - exp_labels: {severity: "warning", instance: "acceptor-2", reason: "cluster"}
@@ -605,7 +605,7 @@ tests:
       - eval_time: 50s
         alertname: SynodDatagramsDropped
         exp_alerts: []
-      - eval_time: 2m30s
+      - eval_time: 3m10s
         alertname: SynodDatagramsDropped
         exp_alerts:
           - exp_labels: {severity: "warning", instance: "acceptor-0", where: "receive_buffer"}

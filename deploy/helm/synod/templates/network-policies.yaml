@@ -21,6 +21,9 @@ spec:
     - ports:
         - {port: 53, protocol: UDP}
         - {port: 53, protocol: TCP}
+        # A policy sees the port of the pod behind a service, and the DNS of OpenShift listens on this one.
+        - {port: 5353, protocol: UDP}
+        - {port: 5353, protocol: TCP}
         {{- if (.Values.jwt).issuer }}
         {{- range .Values.jwt.ports | default (list 443 6443 8443) }}
         - {port: {{ . }}, protocol: TCP}

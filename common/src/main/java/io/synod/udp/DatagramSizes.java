@@ -22,7 +22,7 @@ public final class DatagramSizes {
     /**
      * Returns the size in bytes of the largest datagram that a socket should send. The size follows from the MTU of the
      * interface that has the socket's address. For the wildcard address, the datagram must fit both an Ethernet frame
-     * and the smallest MTU of the active interfaces.
+     * and the smallest MTU of the active interfaces, also over IPv6.
      */
     public static int of(InetAddress bind) {
         try {
@@ -34,7 +34,8 @@ public final class DatagramSizes {
     }
 
     static int of(InetAddress bind, List<Integer> mtus) {
-        int headers = bind instanceof Inet6Address ? IPV6_AND_UDP_HEADER_BYTES : IPV4_AND_UDP_HEADER_BYTES;
+        int headers = bind instanceof Inet6Address || bind.isAnyLocalAddress() ? IPV6_AND_UDP_HEADER_BYTES
+                : IPV4_AND_UDP_HEADER_BYTES;
         int ethernet = ProtocolLimits.ETHERNET_DATAGRAM_BYTES + IPV4_AND_UDP_HEADER_BYTES - headers;
         int most = bind.isAnyLocalAddress() ? ethernet : ProtocolLimits.DATAGRAM_BYTES_MAX;
         return mtus.stream()

@@ -84,9 +84,9 @@ public final class UdpEndpoint implements AutoCloseable {
             return;
         }
         InetSocketAddress bind = settings.bind();
-        StandardProtocolFamily family = bind.getAddress() instanceof Inet4Address ? StandardProtocolFamily.INET
-                : StandardProtocolFamily.INET6;
-        DatagramChannel channel = DatagramChannel.open(family);
+        // A socket without a family has both, where the host has IPv6. So 0.0.0.0 stands for all local addresses.
+        DatagramChannel channel =
+                bind.getAddress().isAnyLocalAddress() ? DatagramChannel.open() : DatagramChannel.open(familyOf(bind));
         try {
             channel.configureBlocking(false);
             channel.setOption(StandardSocketOptions.SO_RCVBUF, settings.receiveBufferBytes());
@@ -96,7 +96,7 @@ public final class UdpEndpoint implements AutoCloseable {
             SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
             InetSocketAddress local = (InetSocketAddress) channel.getLocalAddress();
             SourceSockets sourceSockets =
-                    new SourceSockets(channel, selector, family, local, settings.receiveBufferBytes(),
+                    new SourceSockets(channel, selector, familyOf(local), local, settings.receiveBufferBytes(),
                             sourceSocketDrops);
             boundTo = local;
             socket = new Socket(channel, selector, key, local, channel.getOption(StandardSocketOptions.SO_RCVBUF),
@@ -108,6 +108,11 @@ public final class UdpEndpoint implements AutoCloseable {
             channel.close();
             throw e;
         }
+    }
+
+    private static StandardProtocolFamily familyOf(InetSocketAddress address) {
+        return address.getAddress() instanceof Inet4Address ? StandardProtocolFamily.INET
+                : StandardProtocolFamily.INET6;
     }
 
     public boolean isOpen() {

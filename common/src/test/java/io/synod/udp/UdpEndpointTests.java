@@ -103,6 +103,23 @@ class UdpEndpointTests {
     }
 
     @Test
+    void theWildcardAddressReachesBothFamilies() throws IOException {
+        try (UdpEndpoint any = new UdpEndpoint(UdpSettings.of(new InetSocketAddress("0.0.0.0", 0)));
+                UdpEndpoint six = new UdpEndpoint(UdpSettings.of(new InetSocketAddress("::1", 0)))) {
+            any.open();
+            six.open();
+            DatagramBatch batch = settings.newBatch();
+            batch.add(bytes("four"), b.localAddress());
+            batch.add(bytes("six"), six.localAddress());
+
+            any.send(batch);
+
+            assertThat(receive(b, 1)).containsExactly("four");
+            assertThat(receive(six, 1)).containsExactly("six");
+        }
+    }
+
+    @Test
     void aDatagramForAnIpv6AddressIsAnErrorOfAnIpv4SocketAndOthersGoOut() throws IOException {
         DatagramBatch batch = settings.newBatch();
         batch.add(bytes("lost"), new InetSocketAddress("::1", b.localAddress().getPort()));

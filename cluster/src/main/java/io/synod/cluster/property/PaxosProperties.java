@@ -297,7 +297,7 @@ public final class PaxosProperties {
             new Whole(ProtocolLimits.DATAGRAM_BYTES_MIN, ProtocolLimits.DATAGRAM_BYTES_MAX), null,
             "The size of the largest datagram that the node sends. The default is the interface's MTU minus 28 bytes"
                     + " (48 with IPv6), which is 1,472 on Ethernet. A socket that binds all addresses uses the smallest"
-                    + " MTU.");
+                    + " MTU, minus 48.");
     public static final Property<Long> RECEIVE_BUFFER = declare(
             "paxos.transport.receive-buffer", ADVANCED, new Size(4_096, 1 << 30), "8MB",
             "The size of the UDP receive buffer that the node requests. The node logs a warning if the operating system"

@@ -12,6 +12,7 @@ import io.synod.protocol.membership.Membership;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -142,5 +143,12 @@ class PeerDirectoryTests {
                     List.of(nowhere)));
             assertThat(directory.address(acceptor)).isEqualTo(own.literal());
         }
+    }
+
+    @Test
+    void theResolverLeavesTheCacheTimesOfTheApplicationsJvmAlone() throws UnknownHostException {
+        var _ = NameResolver.system().resolve("localhost");
+
+        assertThat(Security.getProperty("networkaddress.cache.ttl")).isNull();
     }
 }

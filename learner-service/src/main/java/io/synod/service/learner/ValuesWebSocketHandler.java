@@ -3,6 +3,7 @@ package io.synod.service.learner;
 import io.synod.boot.http.Handshakes;
 import io.synod.boot.http.SocketTokens;
 import io.synod.node.access.TokenWatch;
+import io.synod.node.http.PageProtocols;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.reading.subscription.Frames;
 import io.synod.node.reading.subscription.Subscriber;
@@ -13,6 +14,7 @@ import jakarta.websocket.Session;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.BinaryMessage;
 import org.springframework.web.socket.CloseStatus;
@@ -52,7 +54,7 @@ final class ValuesWebSocketHandler extends AbstractWebSocketHandler implements S
 
     @Override
     public List<String> getSubProtocols() {
-        return Frames.PROTOCOLS;
+        return Stream.concat(Frames.PROTOCOLS.stream(), Stream.of(PageProtocols.JSON)).toList();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.synod.service.learner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.net.http.WebSocketHandshakeException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -160,6 +162,24 @@ class GuardedLearnerTests {
         open("", READER).abort();
         assertRefused("", null, 401);
         assertRefused("", "x".repeat(43), 401);
+    }
+
+    @Test
+    void aPageShowsItsTokenAsASubprotocolThatIsNotSentBack() {
+        WebSocket socket = openAsPage(Base64.getUrlEncoder().withoutPadding().encodeToString(READER.getBytes(UTF_8)));
+        socket.abort();
+
+        assertThat(socket.getSubprotocol()).isEqualTo("synod.json.v1");
+        for (String wrong : List.of(READER, "!")) {
+            assertThatThrownBy(() -> openAsPage(wrong)).cause().isInstanceOfSatisfying(
+                    WebSocketHandshakeException.class,
+                    refused -> assertThat(refused.getResponse().statusCode()).isEqualTo(401));
+        }
+    }
+
+    private WebSocket openAsPage(String encoded) {
+        return HTTP.newWebSocketBuilder().subprotocols("synod.bearer." + encoded, "synod.json.v1")
+                .buildAsync(URI.create("ws://127.0.0.1:" + port + "/ws/values"), new WebSocket.Listener() {}).join();
     }
 
     private WebSocket open(String query, @Nullable String token) {

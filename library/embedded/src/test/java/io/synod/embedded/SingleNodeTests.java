@@ -22,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -154,17 +153,6 @@ class SingleNodeTests {
         try (Synod synod = EmbeddedSynod.open(directory)) {
             assertThat(Counter.at(synod).read().sum()).isEqualTo(1);
         }
-    }
-
-    @Test
-    void aNodeWithoutAPortLeavesTheCacheTimesOfNamesAlone() {
-        String failedLookups = "networkaddress.cache.negative.ttl";
-        // This is the JDK's default, which a member of an earlier test may have lowered.
-        Security.setProperty(failedLookups, "10");
-
-        EmbeddedSynod.inMemory().close();
-
-        assertThat(Security.getProperty(failedLookups)).isEqualTo("10");
     }
 
     @Test

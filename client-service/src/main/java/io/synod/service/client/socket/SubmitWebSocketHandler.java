@@ -2,6 +2,7 @@ package io.synod.service.client.socket;
 
 import io.synod.boot.http.Handshakes;
 import io.synod.boot.submit.AppendRequest;
+import io.synod.node.http.PageProtocols;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.sharing.Pool;
 import io.synod.node.sharing.Resource;
@@ -9,10 +10,12 @@ import io.synod.protocol.Bytes;
 import jakarta.websocket.Session;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.socket.BinaryMessage;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.PongMessage;
+import org.springframework.web.socket.SubProtocolCapable;
 import org.springframework.web.socket.TextMessage;
 import org.springframework.web.socket.WebSocketSession;
 import org.springframework.web.socket.handler.AbstractWebSocketHandler;
@@ -21,7 +24,7 @@ import org.springframework.web.socket.handler.AbstractWebSocketHandler;
  * {@code /ws/submit}: takes frames of numbered values, as JSON or binary, and sends their outcomes in the same form.
  * Long frames come in parts, which are joined here, so that idle connections need only small buffers.
  */
-final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
+final class SubmitWebSocketHandler extends AbstractWebSocketHandler implements SubProtocolCapable {
 
     private static final int BUFFER_BYTES = 8 << 10;
     private static final String INCOMING = "synod.incoming";
@@ -54,6 +57,11 @@ final class SubmitWebSocketHandler extends AbstractWebSocketHandler {
     SubmitWebSocketHandler(Submitters submitters, int valueBytesMax) {
         this.submitters = submitters;
         this.valueBytesMax = valueBytesMax;
+    }
+
+    @Override
+    public List<String> getSubProtocols() {
+        return List.of(PageProtocols.JSON);
     }
 
     @Override

@@ -55,8 +55,8 @@ public final class NodeApi {
     static final Call TICKETS = new Call("POST", "/api/tickets", "takeTicket",
             "Take a ticket for one WebSocket")
             .at(CLIENT, LEARNER).takes(HttpRole.READER).revealsNoNames()
-            .describedAs("For pages, which cannot send a token with a WebSocket. It is good once, at this service,"
-                    + " for 30 seconds.")
+            .describedAs("It is good once, at this service, for 30 seconds. A page that has a token can instead offer"
+                    + " the subprotocols synod.json.v1 and synod.bearer.TOKEN, with the token in base64url.")
             .curl("curl -X POST -H 'Authorization: Bearer TOKEN' {learner}/api/tickets")
             .answer(201, "A ticket", json(Ticket.class, "{'ticket':'kq5xW0...','expiresInSeconds':30}"))
             .problem(403, "A page of a foreign origin",

@@ -11,6 +11,7 @@ import io.synod.node.access.Caller;
 import io.synod.node.access.Rights;
 import io.synod.node.http.CallServer;
 import io.synod.node.http.Exchange;
+import io.synod.node.http.PageProtocols;
 import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
@@ -28,7 +29,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The applications that are connected to a learner, and what their connections share. Thread-safe. */
@@ -80,8 +80,7 @@ public final class Connections implements AutoCloseable {
      */
     public Handshake admit(Request request) {
         Exchange exchange = request.exchange();
-        List<String> offered = exchange.requestHeaders("Sec-WebSocket-Protocol").stream()
-                .flatMap(line -> Stream.of(line.split(","))).map(String::strip).toList();
+        List<String> offered = PageProtocols.offered(exchange);
         if (!offered.contains(Multiplexer.PROTOCOL)) {
             throw ProblemException.badRequest("this WebSocket needs the subprotocol " + Multiplexer.PROTOCOL);
         }

@@ -203,20 +203,23 @@ public final class Guard {
     private @Nullable Caller identify(Request request) {
         Exchange exchange = request.exchange();
         String header = exchange.requestHeader("Authorization");
+        boolean isHandshake = request.isWebSocket() && asksForWebSocket(exchange);
+        String ofPage = isHandshake ? PageProtocols.tokenIn(exchange) : null;
         Caller caller;
         if (header != null) {
             caller = header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
                     ? find(header.substring(SCHEME.length()).strip(), exchange) : null;
+        } else if (ofPage != null) {
+            caller = find(ofPage, exchange);
         } else {
-            String[] ticket =
-                    request.isWebSocket() && asksForWebSocket(exchange) ? request.query().get("ticket") : null;
+            String[] ticket = isHandshake ? request.query().get("ticket") : null;
             if (ticket == null) {
                 return null;
             }
             caller = tickets.redeem(ticket[0]);
         }
         if (caller == null) {
-            throw wrongToken(exchange, header == null);
+            throw wrongToken(exchange, header == null && ofPage == null);
         }
         if (!caller.isValid()) {
             exchange.setHeader(CHALLENGE, INVALID_TOKEN);

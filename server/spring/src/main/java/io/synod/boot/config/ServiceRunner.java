@@ -34,6 +34,7 @@ public final class ServiceRunner {
                             + String.join(" ", arguments));
             System.exit(WRONG_COMMAND_LINE);
         }
+        DnsCache.lowerDefaults();
         start(application, ServiceLogging.install(), arguments);
     }
 

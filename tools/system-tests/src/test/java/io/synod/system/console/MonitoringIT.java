@@ -104,6 +104,7 @@ class MonitoringIT {
         Requirement.PROMETHEUS.orSkip(getClass(), PrometheusProcess.isPossible());
         Commands.Ended rules = Commands.run(PROMTOOL_MAX,
                 List.of("promtool", "test", "rules", PROMETHEUS.resolve("tests/synod_test.yml").toString(),
+                        PROMETHEUS.resolve("tests/minutes_test.yml").toString(),
                         PROMETHEUS.resolve("tests/days_test.yml").toString()));
         assertThat(rules.exit()).as(rules.output()).isZero();
         Commands.Ended configuration = Commands.run(PROMTOOL_MAX,

@@ -15,7 +15,6 @@ import java.net.ProxySelector;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -120,12 +119,13 @@ public final class WebSocketHandshake {
     }
 
     private static Socket dial(PeerAddress learner, String scheme, int timeoutMillis) throws IOException {
-        // Unlike a plain socket, the socket of a channel stops waiting when its thread is interrupted.
-        Socket line = SocketChannel.open().socket();
+        URI address = URI.create(scheme + "://" + learner);
+        // A name with an underscore is no host to a URI, and the selector of proxies would refuse it.
+        InetSocketAddress proxy = address.getHost() == null ? null : proxyFor(address);
+        Socket line = proxy == null ? TcpConnections.open(learner.host(), learner.port(), timeoutMillis)
+                : TcpConnections.open(proxy.getHostString(), proxy.getPort(), timeoutMillis);
         try {
-            URI address = URI.create(scheme + "://" + learner);
-            // A name with an underscore is no host to a URI, and the selector of proxies would refuse it.
-            connect(line, learner, address.getHost() == null ? null : proxyFor(address), timeoutMillis);
+            prepare(line, learner, proxy, timeoutMillis);
             return line;
         } catch (IOException | RuntimeException e) {
             ClientWebSocket.abort(line);
@@ -133,10 +133,8 @@ public final class WebSocketHandshake {
         }
     }
 
-    private static void connect(Socket line, PeerAddress learner, @Nullable InetSocketAddress proxy, int timeoutMillis)
+    private static void prepare(Socket line, PeerAddress learner, @Nullable InetSocketAddress proxy, int timeoutMillis)
             throws IOException {
-        line.connect(proxy == null ? new InetSocketAddress(learner.host(), learner.port())
-                : new InetSocketAddress(proxy.getHostString(), proxy.getPort()), timeoutMillis);
         line.setSoTimeout(timeoutMillis);
         line.setTcpNoDelay(true);
         if (proxy != null) {

@@ -5,6 +5,7 @@ import io.synod.internal.read.learner.WebSocketFrame;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.connection.ApplicationConnection;
 import io.synod.node.connection.Connections;
+import io.synod.node.http.PageProtocols;
 import io.synod.node.http.Request;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
@@ -24,7 +25,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,11 +64,12 @@ final class ServerWebSocket implements SubscriberSocket {
         SocketExchange exchange = (SocketExchange) request.exchange();
         Subscription subscription = subscribers.admit(request.query(), exchange::setHeader);
         request.take(Resource.SUBSCRIPTIONS, 1);
-        String protocol = Stream.of(String.valueOf(exchange.requestHeader("Sec-WebSocket-Protocol")).split(","))
-                .map(String::strip).filter(Frames.PROTOCOLS::contains).findFirst().orElse(null);
+        String protocol = PageProtocols.offered(exchange).stream()
+                .filter(one -> Frames.PROTOCOLS.contains(one) || one.equals(PageProtocols.JSON)).findFirst()
+                .orElse(null);
         ServerWebSocket socket = upgrade(request, protocol);
         subscribers.subscribe(subscription, socket,
-                protocol != null ? new Frames.Binary(socket, log, protocol)
+                protocol != null && Frames.PROTOCOLS.contains(protocol) ? new Frames.Binary(socket, log, protocol)
                         : new Frames.Json(socket, log),
                 silenceNanosMax, started -> socket.subscriber = started);
         Subscriber started = socket.subscriber;

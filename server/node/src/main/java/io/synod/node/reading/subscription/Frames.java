@@ -31,7 +31,7 @@ public sealed interface Frames extends DeliveredLog.ValueConsumer {
     /** The subprotocol of {@link Binary} frames that also have the log's time, and values with their labels. */
     String TIMED_PROTOCOL = "synod.binary.v2";
 
-    /** All subprotocols. A client gets the first one of its own list that is among them. */
+    /** The binary subprotocols. A client gets the first one of its own list that the service has. */
     List<String> PROTOCOLS = List.of(TIMED_PROTOCOL, BINARY_PROTOCOL);
 
     /**

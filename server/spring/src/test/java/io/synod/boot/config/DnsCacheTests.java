@@ -1,4 +1,4 @@
-package io.synod.udp.address;
+package io.synod.boot.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Isolated("changes a property of the whole JVM")
-class NameResolverTests {
+class DnsCacheTests {
 
     private static final String FAILED_LOOKUPS = "networkaddress.cache.negative.ttl";
 
@@ -19,7 +19,7 @@ class NameResolverTests {
         String before = Objects.requireNonNullElse(Security.getProperty(FAILED_LOOKUPS), "10");
         Security.setProperty(FAILED_LOOKUPS, configured);
         try {
-            NameResolver _ = NameResolver.system();
+            DnsCache.lowerDefaults();
 
             assertThat(Security.getProperty(FAILED_LOOKUPS)).isEqualTo(expected);
         } finally {
