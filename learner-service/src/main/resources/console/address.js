@@ -5,6 +5,7 @@
 const OF_A_LOG = ['stream', 'from', 'before', 'value'];
 const PARTS = [...OF_A_LOG, 'prefix', 'after', 'log'];
 const listeners = [];
+const rereaders = [];
 let servedLog = '';
 
 /** Returns the parts of the present address, with an empty text for each that it lacks; null on the cluster's page. */
@@ -51,6 +52,12 @@ export function go(changes, replace = false) {
   visit(fragmentOf({ ...present, ...cleared, ...changes }), replace);
 }
 
+/** Is told when what the page shows must be read again, although the address may be the same. */
+export const onReread = (listener) => rereaders.push(listener);
+
+/** Has the rows and the open value read again, so that none stays that was erased meanwhile. */
+export const reread = () => rereaders.forEach((listener) => listener());
+
 /** Returns the changes that open the newest values of a stream, or of the whole log for an empty name. */
 export const toStream = (stream) => ({ stream, from: '', before: '', value: '' });
 
@@ -62,7 +69,9 @@ export function link(changes, ...content) {
   element.addEventListener('click', (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
+    const before = address()?.stream;
     go(changes);
+    if (changes.stream === before && !changes.value) reread();
   });
   return element;
 }

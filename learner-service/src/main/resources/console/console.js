@@ -1,5 +1,5 @@
 import { call, onToken, post, token } from './access.js';
-import { address, go, onAddress, visit } from './address.js';
+import { address, go, onAddress, reread, visit } from './address.js';
 import { Plots } from './plots.js';
 import { Stream } from './stream.js';
 import { setService } from './submit.js';
@@ -40,11 +40,30 @@ function showTitle() {
   document.title = parts ? `${[parts.stream || 'Log', parts.value].join(' ').trim()} · ${title}` : title;
 }
 
+/** Removes all that the cluster has told, which would otherwise pass for the present. */
+function clear(headline) {
+  title = `${headline} Synod`;
+  showTitle();
+  if (!last) return;
+  last = null;
+  plots.clear();
+  document.querySelectorAll('.figures dd').forEach((figure) => tell(figure.id, '', '–'));
+  for (const element of document.querySelectorAll('.members table')) {
+    element.tBodies[0]?.replaceChildren();
+    element.parentElement.hidden = true;
+  }
+  ['name', 'as', 'self', 'state-text'].forEach((id) => $(id).replaceChildren());
+  reread();
+}
+
 async function look() {
+  const sent = token();
   try {
     const answer = await call('/api/cluster', { signal: AbortSignal.timeout(4000) });
-    if (answer.status === 401 || answer.status === 403) {
-      verdict('waiting', 'A token is needed.', (await answer.json()).detail);
+    if (answer.status === 401 || answer.status === 403 || (sent && !token())) {
+      silentSince = null;
+      clear('A token is needed.');
+      verdict('waiting', 'A token is needed.', answer.ok ? '' : (await answer.json()).detail);
       return;
     }
     if (!answer.ok) throw new Error(`status ${answer.status}`);
@@ -53,8 +72,9 @@ async function look() {
     show(cluster, performance.now());
   } catch (failure) {
     silentSince ??= new Date();
+    clear('No answer.');
     verdict('bad', 'This learner does not answer.',
-      `Since ${silentSince.toLocaleTimeString()} (${failure.message}). What stands below is from before.`);
+      `Since ${silentSince.toLocaleTimeString()} (${failure.message}).`);
   }
 }
 

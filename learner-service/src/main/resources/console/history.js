@@ -7,8 +7,16 @@ const PAGE = 50;
 /** How long to wait after a failure that may pass. */
 export const RETRY_MILLIS = 1000;
 
+const TIME_OF_DAY = /^([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d))?$/;
+
+/** Returns what to type for a position. One that looks like a time of day needs a # before it. */
+export const typedFor = (position) => (TIME_OF_DAY.test(position) ? `#${position}` : position);
+
 /** Turns what was typed into a position that a learner understands. A time without a zone is the browser's. */
 export function positionOf(text) {
+  if (text.startsWith('#')) return text.slice(1);
+  const today = TIME_OF_DAY.exec(text);
+  if (today) return new Date(new Date().setHours(today[1], today[2], today[3] ?? 0, 0)).toISOString();
   const time = /^\d{4}-\d\d-\d\d/.test(text) ? new Date(text.length === 10 ? `${text}T00:00` : text.replace(' ', 'T')) : null;
   return time && !Number.isNaN(time.getTime()) ? time.toISOString() : text;
 }
@@ -64,7 +72,7 @@ export async function readOrLocal(path, parameters, signal, doubt) {
  *   was reached; whether retention has dropped what came before the beginning; why the learner has stopped or paused, if it has;
  *   and the doubt of readOrLocal
  */
-export async function readPage(from, backwards, { stream, log }, signal) {
+export async function readPage(from, backwards, { stream, log }, signal, size = PAGE) {
   const values = [];
   // What is delivered during a long search must not fall between this page and the next newer one.
   let page = from === 'latest' ? await readOrLocal('/api/values', { from, log }, signal) : null;
@@ -73,12 +81,12 @@ export async function readPage(from, backwards, { stream, log }, signal) {
   let complete = true;
   for (;;) {
     page = await readOrLocal('/api/values',
-      { limit: PAGE - values.length, order: backwards ? 'newest' : 'oldest', from: next, stream, log }, signal, page?.doubt);
+      { limit: size - values.length, order: backwards ? 'newest' : 'oldest', from: next, stream, log }, signal, page?.doubt);
     values.push(...page.values);
     next = page.next;
     complete &&= page.complete;
     const ended = backwards ? next === `${page.firstInstance}:0` : Number(next.split(':')[0]) > page.lastInstance;
-    if (ended || values.length >= PAGE) {
+    if (ended || values.length >= size) {
       // The values of an append come in their own order, in whichever direction the log is read.
       values.sort((a, b) => b.instance - a.instance || b.index - a.index);
       const [newest, oldest] = [values[0], values.at(-1)];

@@ -41,6 +41,11 @@ class Plot {
     if (this.data[0].length > SECONDS) this.data.forEach((column) => column.shift());
     this.plot?.setData(this.data);
   }
+
+  clear() {
+    this.data.forEach((column) => column.splice(0));
+    this.plot?.setData(this.data);
+  }
 }
 
 export class Plots {
@@ -53,6 +58,10 @@ export class Plots {
     new ResizeObserver(() => plots.filter((plot) => plot.width !== plot.element.clientWidth).forEach((plot) => plot.draw()))
       .observe(document.querySelector('.plots'));
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => plots.forEach((plot) => plot.draw()));
+  }
+
+  clear() {
+    [this.instances, this.values, this.latency, this.stored].forEach((plot) => plot.clear());
   }
 
   add(seconds, { values, instances, decide, client, stored, lacking }) {

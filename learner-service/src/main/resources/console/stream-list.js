@@ -1,7 +1,7 @@
 // The names of the streams, one page at a time, so that the page is as quick with many streams as with few.
 
 import { onToken } from './access.js';
-import { address, go, link, onAddress, toStream } from './address.js';
+import { address, go, link, onAddress, onReread, toStream } from './address.js';
 import { readOrLocal, RETRY_MILLIS } from './history.js';
 import { clock, visible } from './values.js';
 
@@ -99,4 +99,5 @@ $('names-first').addEventListener('click', () => go({ after: '' }));
 $('names-previous').addEventListener('click', () => go({ after: earlier.get(listed.after) ?? '' }));
 $('names-next').addEventListener('click', () => next && go({ after: next }));
 onToken(listStreams);
+onReread(listStreams);
 onAddress(follow);

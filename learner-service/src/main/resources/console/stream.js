@@ -3,13 +3,14 @@
 // that must see every value uses the WebSocket. While the user turns the pages of the history, the list stands still.
 
 import { onToken } from './access.js';
-import { go, onAddress } from './address.js';
-import { positionOf, read, readPage, RETRY_MILLIS } from './history.js';
-import { setOtherLog } from './submit.js';
+import { go, onAddress, onReread, reread } from './address.js';
+import { positionOf, read, readPage, RETRY_MILLIS, typedFor } from './history.js';
+import { setOtherLog, typedStream } from './submit.js';
 import { gap, matches, placeOf, row } from './values.js';
 
 const ROWS = 200;
 const PAGE = 100;
+const SEARCHED_PAGE = 2000;
 /** Between two reads; after it skipped, long enough to read a line. */
 const REST_MILLIS = 150;
 const SKIPPED_REST_MILLIS = 1000;
@@ -46,6 +47,8 @@ export class Stream {
     this.parts = null;
     /** Why the list could not be read; null if it could. */
     this.failure = null;
+    /** How many values a search has read beyond the list. The list has only those of them that match. */
+    this.searched = 0;
     /** Ends the reads that an earlier choice of the user has begun. */
     this.turn = new AbortController();
     $('older').addEventListener('click', () => this.older());
@@ -54,15 +57,21 @@ export class Stream {
     $('this-log').addEventListener('click', () => this.browse({ from: '', value: '', log: '' }));
     $('browse').addEventListener('submit', (event) => {
       event.preventDefault();
-      const stream = $('streams').value;
+      const stream = typedStream();
       this.browse({ stream, from: positionOf($('from').value.trim()), ...(stream !== this.stream && { value: '' }) });
     });
     this.button.addEventListener('click', () => this.toggle());
+    $('search-on').addEventListener('click', () => this.searchOn());
     this.filter.addEventListener('input', () => {
+      if (this.searched) {
+        this.load();
+        return;
+      }
       this.show();
       this.tell();
     });
     onToken(() => this.load());
+    onReread(() => this.load());
     onAddress((parts) => this.follow(parts));
   }
 
@@ -96,15 +105,14 @@ export class Stream {
       return;
     }
     $('streams').value = parts?.stream ?? '';
-    $('from').value = parts?.from ?? '';
+    $('from').value = typedFor(parts?.from ?? '');
     this.load();
   }
 
   /** Goes where the user has asked to, and reads the list anew even if the address stays the same. */
   browse(changes) {
-    const { turn } = this;
     go({ before: '', ...changes });
-    if (this.turn === turn) this.load();
+    reread();
   }
 
   /** Shows the page of the history that the address names, or else the newest values and those that follow. */
@@ -115,7 +123,7 @@ export class Stream {
     this.setLive(false);
     if (!this.parts) return;
     const { stream, from, before, log } = this.parts;
-    Object.assign(this, { stream, log, entries: [], skipped: 0, gap: 0, full: false });
+    Object.assign(this, { stream, log, entries: [], skipped: 0, gap: 0, full: false, searched: 0 });
     this.show();
     this.setFailure(null);
     this.tell('Searching…');
@@ -132,6 +140,32 @@ export class Stream {
       if (signal.aborted) return;
       this.setFailure(failure);
       if (failure.mayPass) setTimeout(() => signal.aborted || this.load(), RETRY_MILLIS);
+    }
+  }
+
+  /** Reads older values until some match the words of Find, and adds those to the list. */
+  async searchOn() {
+    this.turn.abort();
+    this.turn = new AbortController();
+    const { signal } = this.turn;
+    const words = this.words();
+    let from = this.oldest();
+    this.setLive(false);
+    this.searched ||= this.entries.length;
+    try {
+      for (let found = [], page; !found.length && !page?.atBeginning; from = page.older) {
+        this.tell(`Searching… ${this.searched.toLocaleString()} values so far.`);
+        page = await readPage(from, true, this, signal, SEARCHED_PAGE);
+        found = page.values.filter((value) => matches(value, words));
+        this.entries.push(...found.map((value) => ({ value, row: row(value) })));
+        this.searched += page.values.length;
+        this.page = { ...this.page, older: page.older, atBeginning: page.atBeginning, dropped: page.dropped };
+      }
+      $('older').disabled = this.page.atBeginning;
+      this.show();
+      this.tell();
+    } catch (failure) {
+      if (!signal.aborted) this.setFailure(failure);
     }
   }
 
@@ -154,9 +188,14 @@ export class Stream {
     this.button.disabled = !live;
   }
 
-  older() {
+  /** Returns the position before which the values lie that are older than the list. */
+  oldest() {
     const oldest = this.entries.findLast((entry) => entry.value)?.value;
-    go({ from: '', before: this.live && oldest ? placeOf(oldest) : this.page.older });
+    return this.live && oldest ? placeOf(oldest) : this.page.older;
+  }
+
+  older() {
+    go({ from: '', before: this.oldest() });
   }
 
   async read() {
@@ -215,7 +254,11 @@ export class Stream {
       ? ` More is delivered than a list can show: ${this.skipped.toLocaleString()} instances were left out.` : '';
     const empty = this.stream ? 'No value of this stream is here.' : this.live ? 'Nothing was delivered yet.' : 'No value is here.';
     const dropped = this.page.atBeginning && this.page.dropped ? ' Retention has dropped what came before.' : '';
-    const found = this.filter.value.trim() ? ' Find searches only the rows of this list.' : '';
+    const count = this.body.rows.length;
+    const among = (this.searched || this.entries.filter((entry) => entry.value).length).toLocaleString();
+    const found = this.words() ? ` ${count.toLocaleString()} of ${among} values match.` : '';
+    $('search-on').hidden = !this.words();
+    $('search-on').disabled = $('older').disabled || Boolean(trouble?.startsWith?.('Searching'));
     const listed = this.live ? `The newest first.${skipped}` : 'A page of the history, the newest first.';
     this.state.textContent = trouble || this.failure?.message || (this.paused && this.live
       ? 'Paused; the log continues, and so will this list.'
@@ -240,9 +283,13 @@ export class Stream {
     for (const tr of this.body.rows) tr.classList.toggle('open', tr.dataset.place === this.parts?.value);
   }
 
+  words() {
+    return this.filter.value.trim().toLowerCase();
+  }
+
   /** The rows of those that the filter lets through. */
   wanted(entries) {
-    const words = this.filter.value.trim().toLowerCase();
+    const words = this.words();
     return entries.filter(({ value }) => !words || (value && matches(value, words))).map((entry) => entry.row);
   }
 }

@@ -1,11 +1,11 @@
 // The value that the address names, in whole: its streams, its headers, and its text.
 
-import { address, fragmentOf, go } from './address.js';
+import { address, fragmentOf, go, onReread } from './address.js';
 import { onToken } from './access.js';
 import { readOrLocal, RETRY_MILLIS } from './history.js';
 import { formatted } from './json.js';
 import { ofObject } from './objects.js';
-import { bytesOf, originalTime, placeOf, streamLink, visible } from './values.js';
+import { bytesOf, marked, originalTime, placeOf, streamLink, visible } from './values.js';
 
 const $ = (id) => document.getElementById(id);
 /** The position and the log of the open value. */
@@ -35,6 +35,7 @@ async function load() {
   turn = new AbortController();
   const { signal } = turn;
   const { value: place, log } = opened;
+  tell('');
   if (!place) return;
   $('whole-title').textContent = `Value ${place}`;
   if (!/^[1-9]\d*:(0|[1-9]\d*)$/.test(place)) {
@@ -63,6 +64,9 @@ async function load() {
 function tell(text) {
   $('whole-about').textContent = text;
   $('whole-body').hidden = true;
+  stored = '';
+  pretty = null;
+  ['whole-streams', 'whole-headers', 'whole-value'].forEach((id) => $(id).replaceChildren());
 }
 
 function show(value) {
@@ -91,7 +95,10 @@ function show(value) {
 function showText(asStored) {
   $('whole-stored').setAttribute('aria-pressed', asStored);
   $('whole-value').dir = pretty === null ? 'auto' : 'ltr';
-  $('whole-value').textContent = asStored ? stored : pretty ?? stored;
+  // A large value may have more parts than a call takes arguments.
+  const parts = document.createDocumentFragment();
+  marked(asStored ? stored : pretty ?? stored).forEach((part) => parts.append(part));
+  $('whole-value').replaceChildren(parts);
 }
 
 // Browsers have navigator.clipboard only on pages that came by TLS or from this machine.
@@ -115,3 +122,4 @@ $('whole-share').addEventListener('click', () => {
 $('whole-stored').addEventListener('click', () => showText($('whole-stored').getAttribute('aria-pressed') !== 'true'));
 $('whole-close').addEventListener('click', () => go({ value: '' }));
 onToken(load);
+onReread(load);

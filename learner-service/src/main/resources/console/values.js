@@ -23,7 +23,7 @@ export function bytesOf({ value, encoding }) {
 const mark = (text) => element('bdi', 'mark', text);
 
 /** The nodes that show a text. Every second part of it is what the expression found. */
-function marked(text) {
+export function marked(text) {
   if (!text) return [mark('empty')];
   return text.split(UNSEEN).map((part, i) => (i % 2 ? mark([...part].map(nameOf).join('')) : part));
 }

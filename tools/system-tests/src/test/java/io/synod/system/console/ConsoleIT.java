@@ -21,6 +21,7 @@ import io.synod.torture.DatagramDrop;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -112,7 +113,7 @@ class ConsoleIT {
     }
 
     @Test
-    void whereTokensAreInForceTheConsoleAsksForOneAndSaysWhatIsWrongWithIt() {
+    void whereTokensAreInForceTheConsoleAsksForOneAndSaysWhatIsWrongWithIt() throws IOException {
         Requirement.CHROMIUM.orSkip(getClass(), Browser.isPossible());
         Guarded guarded = Guarded.make(directory, null);
         try (ProcessCluster cluster =
@@ -125,7 +126,9 @@ class ConsoleIT {
             says(browser, "#names-state", "token");
             enter(browser, "x".repeat(43));
             access(browser, "This token is not known here.");
-            enter(browser, guarded.token("reader"));
+            enter(browser, "a\u201cb");
+            access(browser, "A token has only letters");
+            enter(browser, "\u201c" + guarded.token("reader") + "\u201d");
             verdict(browser, "Healthy.");
             says(browser, "#names-state", "No value has a stream yet.");
             browser.await("the form is hidden", SOON, "!document.getElementById('access').checkVisibility()");
@@ -145,8 +148,16 @@ class ConsoleIT {
             picture(browser, "logged-in");
             browser.click("#forget");
             verdict(browser, "A token is needed.");
+            assertThat(browser.evaluate("document.title + document.body.textContent"))
+                    .doesNotContain("Healthy", "learner-0", "from the browser");
             browser.type(guarded.token("reader"), Keys.ENTER);
             verdict(browser, "Healthy.");
+
+            Files.write(guarded.entries(),
+                    Files.readAllLines(guarded.entries()).stream().filter(line -> !line.contains("reader")).toList());
+            access(browser, "Enter another.");
+            verdict(browser, "A token is needed.");
+            assertThat(browser.evaluate("sessionStorage.length")).isEqualTo("0");
         }
     }
 

@@ -120,6 +120,10 @@ class ConsoleLogIT {
 
             cluster.synod().run("erase", "booking-102", "--yes").requireOk();
 
+            browser.click("#browse button");
+            says(browser, "#whole-about", "This value was erased");
+            says(browser, "#stream-state", "No value of this stream is here.");
+            assertThat(browser.evaluate("document.body.textContent")).doesNotContain("secret");
             browser.open(shared, WIDTH, HEIGHT, false);
             browser.navigate().refresh();
             says(browser, "#whole-about", "This value was erased");
