@@ -44,4 +44,9 @@ public record DeliveredValue(
         return new DeliveredValue(instance, index, session, number, value, encoding, logId, time, streams, headers,
                 erased, false);
     }
+
+    /** Returns whether two values were appended together. */
+    public boolean isOfSameAppend(DeliveredValue other) {
+        return number == other.number && session.equals(other.session);
+    }
 }

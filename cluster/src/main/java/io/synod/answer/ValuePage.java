@@ -17,7 +17,7 @@ public record ValuePage(
                 + " enough of the log was looked at in vain: continue from there at once. A condition on"
                 + " the streams that were read to their end names this position") String next,
         @JsonDoc("The first instance that is retained") long firstInstance,
-        @JsonDoc("The last that was delivered") long lastInstance,
+        @JsonDoc("The last that was delivered, and not after to") long lastInstance,
         @JsonDoc("False if the read reaches back to the earliest value that is retained, and retention"
                 + " may have dropped earlier ones of the streams that were read") boolean complete,
         @JsonDoc("True if a value of the streams that were read is erased in the part of the log that this page"
@@ -34,4 +34,7 @@ public record ValuePage(
                 + " request lies at or before this instance") @OmitsNull @Nullable Long readIndex,
         @JsonDoc("Why the learner delivers no more") @OmitsNull @Nullable String stopped,
         @JsonDoc("Why the learner delivers nothing now: it is cut off from the cluster, or its disk is full."
-                + " Another learner may have more") @OmitsNull @Nullable String paused) {}
+                + " Another learner may have more") @OmitsNull @Nullable String paused,
+        @JsonDoc("Only in a read by time: true if imported values were met, or begin the streams that were read. The"
+                + " read goes by the time of their import, and not by"
+                + " their header synod-time") @OmitsNull @Nullable Boolean otherTimes) {}

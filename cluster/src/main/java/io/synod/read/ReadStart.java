@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ReadStart {
 
     /** Describes what {@link #parse} reads. */
-    String ALLOWED = LogPosition.ALLOWED + ", or a time such as 2026-12-24T18:00:00Z, or earliest, or latest";
+    String ALLOWED = LogPosition.ALLOWED + ", or a time such as 2026-12-24T18:00:00Z, or a date, or earliest,"
+            + " or latest";
 
     /** An end of the log. */
     enum Edge implements ReadStart {
@@ -44,7 +45,12 @@ public sealed interface ReadStart {
         }
     }
 
-    /** Returns the start that a text names; null if it names none. */
+    /** Returns whether a text has the form of a date without a time. */
+    static boolean isDate(String text) {
+        return text.matches("\\d{4}-\\d\\d-\\d\\d");
+    }
+
+    /** Returns the start that a text names; null if it names none. A date begins with that day, in UTC. */
     static @Nullable ReadStart parse(String text) {
         if (text.equals("earliest") || text.equals("latest")) {
             return text.equals("earliest") ? Edge.EARLIEST : Edge.LATEST;
@@ -53,7 +59,8 @@ public sealed interface ReadStart {
         try {
             // The plus of an offset becomes a blank in a query that is typed by hand.
             return position != null ? new At(position)
-                    : new Since(OffsetDateTime.parse(text.replace(' ', '+')).toInstant().toEpochMilli());
+                    : new Since(OffsetDateTime.parse(isDate(text) ? text + "T00:00Z" : text.replace(' ', '+'))
+                            .toInstant().toEpochMilli());
         } catch (DateTimeException | ArithmeticException e) {
             return null;
         }

@@ -225,7 +225,7 @@ final class ConsumerTail {
             values.forEach(printer::write);
             printer.flush();
             unprinted.clear();
-            options = new LogPrinter.Options(options.end(), printer.left(), options.format());
+            options = new LogPrinter.Options(options.end(), printer.left(), options.format(), options.filter());
             keeper.onHandled();
         }
     }

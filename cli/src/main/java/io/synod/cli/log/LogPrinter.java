@@ -18,9 +18,7 @@ import io.synod.protocol.stream.Labels;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.net.URLEncoder;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -57,7 +55,7 @@ final class LogPrinter implements LogFeed.Consumer {
      *
      * @param limit how many values to print at most
      */
-    record Options(End end, long limit, ValueFormat format) {
+    record Options(End end, long limit, ValueFormat format, ValueFilter filter) {
 
         boolean follow() {
             return end == End.NONE;
@@ -91,6 +89,10 @@ final class LogPrinter implements LogFeed.Consumer {
 
     private long readIndex;
     private boolean atEnd;
+    /** Whether a value after the end that the user has chosen has come. */
+    private boolean isPastFilter;
+    private boolean hasToldOtherTimes;
+    private boolean hasToldErased;
     /** When the learner has sent all that it had, if that was less than the read index and nothing has come since. */
     private @Nullable Long shortSinceNanos;
     private boolean answered;
@@ -171,7 +173,7 @@ final class LogPrinter implements LogFeed.Consumer {
     /** Prints the newest values, the newest first. */
     void runBackwards(LogPages pages) throws IOException, InterruptedException {
         try {
-            if (left > 0 && !pages.readBackwards(() -> left, this).isComplete()) {
+            if (left > 0 && !pages.readBackwards(this::wantedBackwards, this).isComplete()) {
                 tellIncomplete();
             }
             lines.flush();
@@ -182,31 +184,47 @@ final class LogPrinter implements LogFeed.Consumer {
         }
     }
 
+    /** A filter may leave out most values of a page, and small pages would then cost a round trip for each. */
+    private long wantedBackwards() {
+        return left == 0 || options.filter.headers().selectsAll() ? left : Long.MAX_VALUE;
+    }
+
     /**
      * Says so if the read is to begin with values that retention has dropped, since a part of the log must not be taken
      * for the whole (rule T10). A read from a position fails instead.
      */
     private void tellIfIncomplete() {
         String from = source.feed().from();
-        if (!from.equals("earliest") && TimeGate.at(from) == null) {
-            return;
+        if (from.equals("earliest") || TimeGate.at(from) != null) {
+            ValuePage page = pageAt(from);
+            if (page != null && !page.complete()) {
+                tellIncomplete();
+            }
+            tellOtherTimes(page != null && page.otherTimes() != null);
         }
-        JsonCalls.Answer answer;
-        try {
-            answer = source.learner().getLocal(firstValueAt(from), ANSWER_MAX);
-        } catch (IOException e) {
-            throw source.learner().unreachable(e);
-        }
-        if (answer.isOk() && !answer.as(ValuePage.class).complete()) {
-            tellIncomplete();
+        if (options.filter.end().isTime()) {
+            ValuePage page = pageAt(options.filter.endTime());
+            tellOtherTimes(page != null && page.otherTimes() != null);
         }
     }
 
-    /** The question names the streams, since a limited token may not read the whole log. */
+    private @Nullable ValuePage pageAt(String from) {
+        try {
+            return source.learner().getLocal(firstValueAt(from), ANSWER_MAX).ifOk(ValuePage.class);
+        } catch (IOException e) {
+            throw source.learner().unreachable(e);
+        }
+    }
+
+    private void tellOtherTimes(boolean areMet) {
+        if (areMet && !hasToldOtherTimes) {
+            hasToldOtherTimes = true;
+            tell(ValueFilter.OTHER_TIMES);
+        }
+    }
+
     private String firstValueAt(String from) {
-        String streams = source.streams().isEmpty() ? ""
-                : "&stream=" + URLEncoder.encode(String.join("\n", source.streams()), StandardCharsets.UTF_8);
-        return "/api/values?limit=1&from=" + URLEncoder.encode(from, StandardCharsets.UTF_8) + streams;
+        return ValueFilter.firstValueAt(from, source.streams());
     }
 
     private CommandFailure failureOf(Failure cause) {
@@ -222,7 +240,7 @@ final class LogPrinter implements LogFeed.Consumer {
     }
 
     boolean hasMore() {
-        return left > 0 && (options.follow() || !atEnd);
+        return left > 0 && !isPastFilter && (options.follow() || !atEnd);
     }
 
     void read(long waitNanos) throws InterruptedException {
@@ -262,7 +280,7 @@ final class LogPrinter implements LogFeed.Consumer {
         } catch (Failure e) {
             throw e instanceof Failure.Fenced ? e : failureOf(e);
         }
-        if (left > 0) {
+        if (left > 0 && !isPastFilter) {
             // The end of a learner that has stopped is not the end of the log.
             askWhyNothingComes();
         }
@@ -294,13 +312,26 @@ final class LogPrinter implements LogFeed.Consumer {
     private void print(long instance, int index, Bytes value, boolean isErased) {
         shortSinceNanos = null;
         boolean isEarly = gate != null && !gate.admits(millis);
-        if (!isEarly && (left > 0 || last != null && number == last.number && session.equals(last.session))) {
+        isPastFilter |= options.filter.end().isBefore(instance, millis);
+        if (!isEarly && !isPastFilter && isSelected(isErased)
+                && (left > 0 || last != null && number == last.number && session.equals(last.session))) {
             left = Math.max(0, left - 1);
             told = "";
             last = new Value(instance, index, session, number, value, millis, labels, isErased);
             sink.accept(last);
         }
         number++;
+    }
+
+    private boolean isSelected(boolean isErased) {
+        tellOtherTimes((gate != null || options.filter.end().isTime())
+                && labels.headers().containsKey(Labels.ORIGINAL_TIME));
+        boolean isSelected = options.filter.headers().selects(labels);
+        if (isErased && !isSelected && !hasToldErased) {
+            hasToldErased = true;
+            tell("has erased values here, which have no headers any more, and are left out");
+        }
+        return isSelected;
     }
 
     void write(Value value) {
@@ -331,6 +362,7 @@ final class LogPrinter implements LogFeed.Consumer {
     public void complete(long next) {
         // A learner that has restarted, or another one behind the same address, may have less than was confirmed.
         atEnd = next > readIndex;
+        isPastFilter |= next > options.filter.end().instance();
         shortSinceNanos = atEnd ? null : System.nanoTime();
     }
 

@@ -42,13 +42,17 @@ public final class TailCommand extends Subcommand {
 
     @Option(
             names = "--from",
-            paramLabel = "N|TIME|earliest|latest",
+            paramLabel = "N|TIME|DATE|earliest|latest",
             description = {
                     "Where to begin: an instance, an instance and index such as 42:7, a time such as "
-                            + "2026-12-24T18:00:00Z, earliest (the oldest retained value) or latest (the present). "
+                            + "2026-12-24T18:00:00Z, a day in UTC, earliest (the oldest retained value) or latest "
+                            + "(the present). "
                             + "Default: ${DEFAULT-VALUE}."
             })
     private String from = "earliest";
+
+    @Mixin
+    private FilterOptions filtering = new FilterOptions();
 
     @Option(names = {"-f", "--follow"}, description = "Keep printing values as they are delivered, until stopped.")
     private boolean follow;
@@ -106,6 +110,10 @@ public final class TailCommand extends Subcommand {
         if (reverse && (follow || consumer != null || isGiven("--from"))) {
             throw new CommandFailure(ExitStatus.USAGE, "--reverse takes none of --follow, --consumer and --from");
         }
+        var _ = filtering.filter();
+        if (isGiven("--to") && (reverse || consumer != null)) {
+            throw new CommandFailure(ExitStatus.USAGE, "--to takes neither --reverse nor --consumer");
+        }
         if (isLocal && (follow || reverse || consumer != null)) {
             throw new CommandFailure(ExitStatus.USAGE, "--local takes none of --follow, --reverse and --consumer");
         }
@@ -129,7 +137,7 @@ public final class TailCommand extends Subcommand {
                 LearnerFeed feed = new LearnerFeed(first, from, streams, learner == null ? access.direct() : null)) {
             LogPrinter.Options options = new LogPrinter.Options(
                     follow ? LogPrinter.End.NONE : isLocal ? LogPrinter.End.LOCAL : LogPrinter.End.ACKNOWLEDGED, limit,
-                    format);
+                    format, filtering.filter());
             PositionWriter lines = new PositionWriter(out);
             if (reverse) {
                 new LogPrinter(feed, options, lines, err())
@@ -143,7 +151,7 @@ public final class TailCommand extends Subcommand {
                 new ConsumerTail(client, new ConsumerClient(() -> feed.learnersOr(known), consumer), feed, options,
                         lines, err()).run(from);
             }
-            if (!streams.isEmpty() && limit == Long.MAX_VALUE) {
+            if (!streams.isEmpty() && limit == Long.MAX_VALUE && !isGiven("--to")) {
                 err().println("read up to " + feed.feed().from());
             }
         }

@@ -1,9 +1,14 @@
 package io.synod.cli.transfer;
 
 import io.synod.answer.Problem;
+import io.synod.answer.ValuePage;
+import io.synod.cli.log.ControlCharacters;
+import io.synod.cli.log.FilterOptions;
 import io.synod.cli.log.StreamClient;
+import io.synod.cli.log.ValueFilter;
 import io.synod.cli.remote.AccessOption;
 import io.synod.cli.remote.ClusterAccess;
+import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Progress;
@@ -27,6 +32,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,6 +54,7 @@ import picocli.CommandLine.Parameters;
 public final class ExportCommand extends Subcommand {
 
     private static final String EARLIEST = "earliest";
+    private static final Duration ANSWER_MAX = Duration.ofSeconds(10);
     private static final int BUFFER_BYTES = 64 << 10;
 
     @Mixin
@@ -63,10 +70,14 @@ public final class ExportCommand extends Subcommand {
                     + "NAME. May be repeated.")
     private List<String> streams = new ArrayList<>();
 
-    @Option(names = "--from", paramLabel = "POSITION|earliest",
-            description = "Where to begin: a position such as 42:7, or earliest (the oldest retained value). Default: "
+    @Option(names = "--from", paramLabel = "POSITION|TIME|DATE|earliest",
+            description = "Where to begin: a position such as 42:7, a time such as 2026-12-24T18:00:00Z, a day in "
+                    + "UTC, or earliest (the oldest retained value). Default: "
                     + "the beginning of the log; the command fails if retention may have dropped selected values.")
     private @Nullable String from;
+
+    @Mixin
+    private FilterOptions filtering = new FilterOptions();
 
     @Option(names = "--local", description = "Export what one learner has delivered. That needs no quorum, and may "
             + "lack acknowledged values and erasures.")
@@ -82,9 +93,12 @@ public final class ExportCommand extends Subcommand {
     @Override
     protected void execute() throws IOException, InterruptedException {
         var _ = StreamClient.withinLimits(() -> StreamFilter.of(streams));
-        ReadStart begin = from == null ? null
-                : from.equals(EARLIEST) ? ReadStart.Edge.EARLIEST
-                        : new ReadStart.At(StreamClient.place("--from", from));
+        ReadStart begin = from == null ? null : ReadStart.parse(from);
+        if (from != null && (begin == null || begin == ReadStart.Edge.LATEST)) {
+            throw new CommandFailure(ExitStatus.USAGE, "--from is '" + ControlCharacters.escape(from) + "'; must be a"
+                    + " position, such as 42:7, a time such as 2026-12-24T18:00:00Z, a date, or earliest");
+        }
+        ValueFilter filter = filtering.filter();
         Path target = file == null || file.toString().equals("-") ? null : file;
         if (target != null && (Files.isDirectory(target) || !Files.isDirectory(folderOf(target)))) {
             throw new CommandFailure(ExitStatus.USAGE, target + " must be a file in a directory that exists");
@@ -100,13 +114,37 @@ public final class ExportCommand extends Subcommand {
                 ProgressBar bar = new ProgressBar(err(), ProgressBar.Style.of(quiet, isTerminal),
                         System::nanoTime)) {
             Learners learners = isLocal ? access.learner(null).asLearner() : access.learners();
-            writeTo(target, out -> export(learners, begin, out, bar)).forEach(bar::line);
+            boolean hasOtherTimes = checkTimes(access, begin, filter);
+            writeTo(target, out -> export(learners, begin, hasOtherTimes, out, bar)).forEach(bar::line);
         } catch (Failure.LogGone e) {
             String advice = String.valueOf(e.getMessage()).contains(Problem.LOST)
                     ? ". An export to '-' gives the values before that range, and '--from' those after it"
                     : EARLIEST.equals(from) ? "" : ". '--from earliest' exports what is retained";
             throw new CommandFailure(ExitStatus.GONE, "the export would lack values: " + e.getMessage() + advice, e);
         }
+    }
+
+    /** Fails if a time to begin at is dropped, and returns whether a read by time meets imported values. */
+    private boolean checkTimes(ClusterAccess access, @Nullable ReadStart begin, ValueFilter filter) {
+        if (!(begin instanceof ReadStart.Since) && !filter.end().isTime()) {
+            return false;
+        }
+        JsonCalls learner = access.learner(null);
+        String time = begin instanceof ReadStart.Since ? begin.toString() : filter.endTime();
+        JsonCalls.Answer answer;
+        try {
+            answer = learner.getLocal(ValueFilter.firstValueAt(time, streams), ANSWER_MAX);
+        } catch (IOException e) {
+            throw learner.unreachable(e);
+        }
+        if (!answer.isOk()) {
+            throw new CommandFailure(ExitStatus.FAILED, learner.name() + ": " + answer.problem());
+        }
+        ValuePage page = answer.as(ValuePage.class);
+        if (begin instanceof ReadStart.Since && !page.complete()) {
+            throw new Failure.LogGone("retention may have dropped values from " + time + " on");
+        }
+        return page.otherTimes() != null;
     }
 
     /** Writes the lines, and returns the summary. */
@@ -140,17 +178,20 @@ public final class ExportCommand extends Subcommand {
         return summary;
     }
 
-    private List<String> export(Learners learners, @Nullable ReadStart begin, OutputStream out, ProgressBar bar)
-            throws IOException, InterruptedException {
+    private List<String> export(Learners learners, @Nullable ReadStart begin, boolean hasOtherTimes, OutputStream out,
+            ProgressBar bar) throws IOException, InterruptedException {
+        ValueFilter filter = filtering.filter();
         Span span = new Span();
         LogPages pages = new LogPages(learners, streams);
         span.last = findEnd(pages, span).next().instance() - 1;
-        LineWriter lines = new LineWriter(new BufferedOutputStream(out, BUFFER_BYTES),
+        LineWriter lines = new LineWriter(new BufferedOutputStream(out, BUFFER_BYTES), filter,
                 (instance, written) -> bar.show("exporting", written, span.shareAt(instance)));
         ReadResult end;
         try {
             end = isLocal ? LocalRead.read(learners, streams, begin, lines)
                     : begin == null ? pages.readWhole(lines) : pages.read(LogId.UNKNOWN, begin, lines);
+        } catch (LineWriter.EndReached reached) {
+            end = reached.soFar();
         } catch (Failure.LogGone e) {
             // Whoever goes on after a lost range relies on having all that lies before it.
             lines.finish();
@@ -166,7 +207,7 @@ public final class ExportCommand extends Subcommand {
                     + " left");
         }
         List<String> summary = new ArrayList<>();
-        summary.add("exported " + ProgressBar.count(lines.written()) + "; '--from " + end.next()
+        summary.add("exported " + ProgressBar.count(lines.written()) + "; '--from " + lines.next(end)
                 + "' exports what follows");
         if (lines.erased() > 0) {
             summary.add("left out as erased: " + ProgressBar.count(lines.erased()));
@@ -178,6 +219,9 @@ public final class ExportCommand extends Subcommand {
         if (lines.ofObjects() > 0) {
             summary.add("left out as belonging to replicated objects or locks: " + ProgressBar.count(lines.ofObjects())
                     + "; 'synod backup' has them");
+        }
+        if (hasOtherTimes || lines.hasImported() && (begin instanceof ReadStart.Since || filter.end().isTime())) {
+            summary.add("synod: the log " + ValueFilter.OTHER_TIMES);
         }
         if (!end.isComplete()) {
             summary.add("synod: retention has dropped the beginning of the log, so earlier values may be missing");

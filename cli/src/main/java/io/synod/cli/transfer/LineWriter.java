@@ -1,12 +1,16 @@
 package io.synod.cli.transfer;
 
 import io.synod.cli.log.JsonLines;
+import io.synod.cli.log.ValueFilter;
 import io.synod.internal.read.LogFeed;
+import io.synod.internal.read.ReadResult;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
+import io.synod.read.LogEnd;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -35,6 +39,7 @@ final class LineWriter implements LogFeed.Consumer {
     private record Origin(SessionId session, long number) {}
 
     private final OutputStream out;
+    private final ValueFilter filter;
     private final Listener listener;
     private Origin origin = new Origin(new SessionId(0, 0), 0);
     private long millis;
@@ -48,8 +53,12 @@ final class LineWriter implements LogFeed.Consumer {
     private long erased;
     private List<String> erasedStreams = List.of();
     private long ofObjects;
+    private boolean hasImported;
+    /** The first instance that was met after the filter's end; 0 until one is. */
+    private long afterEnd;
 
-    LineWriter(OutputStream out, Listener listener) {
+    LineWriter(OutputStream out, ValueFilter filter, Listener listener) {
+        this.filter = filter;
         this.out = out;
         this.listener = listener;
     }
@@ -66,12 +75,17 @@ final class LineWriter implements LogFeed.Consumer {
 
     @Override
     public void value(long instance, int index, ByteBuffer value) {
-        take(Labels.NONE, Bytes.read(value, value.remaining()));
+        if (!isAfterEnd(instance)) {
+            take(Labels.NONE, Bytes.read(value, value.remaining()));
+        }
         advance(instance, false);
     }
 
     @Override
     public void labeled(long instance, int index, LabeledValue value) {
+        if (isAfterEnd(instance)) {
+            return;
+        }
         if (value.isErased()) {
             erased++;
             erasedStreams = value.labels().streams();
@@ -79,6 +93,44 @@ final class LineWriter implements LogFeed.Consumer {
             take(value.labels(), value.value());
         }
         advance(instance, value.hasMore());
+    }
+
+    private boolean isAfterEnd(long instance) {
+        if (afterEnd == 0 && filter.end().isBefore(instance, millis)) {
+            afterEnd = instance;
+        }
+        return afterEnd != 0;
+    }
+
+    /** Ends a read of pages that has passed the filter's end. */
+    static final class EndReached extends RuntimeException {
+        private final transient ReadResult soFar;
+
+        private EndReached(ReadResult soFar) {
+            super(null, null, false, false);
+            this.soFar = soFar;
+        }
+
+        ReadResult soFar() {
+            return soFar;
+        }
+    }
+
+    @Override
+    public void paged(ReadResult soFar, LogEnd end) {
+        if (afterEnd != 0) {
+            throw new EndReached(soFar);
+        }
+    }
+
+    /** Returns where an export of the following values begins, after a read that has come so far. */
+    LogPosition next(ReadResult read) {
+        return afterEnd == 0 ? read.next() : LogPosition.atStartOf(afterEnd);
+    }
+
+    /** Returns whether an imported value was met. */
+    boolean hasImported() {
+        return hasImported;
     }
 
     private void advance(long instance, boolean isWithinAppend) {
@@ -91,6 +143,10 @@ final class LineWriter implements LogFeed.Consumer {
     private void take(Labels labels, Bytes value) {
         if (ObjectLayout.isOfObject(value.buffer())) {
             ofObjects++;
+            return;
+        }
+        hasImported |= labels.headers().containsKey(OriginalTime.HEADER);
+        if (!filter.headers().selects(labels)) {
             return;
         }
         if (held != null && origin.equals(heldOrigin)) {

@@ -1,5 +1,6 @@
 package io.synod.cli.transfer;
 
+import io.synod.protocol.stream.Labels;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.chrono.IsoChronology;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The time that a value had before it was imported. The log's own time never goes back, so a header carries it. */
 final class OriginalTime {
 
-    static final String HEADER = "synod-time";
+    static final String HEADER = Labels.ORIGINAL_TIME;
 
     /** The header's text for a value that had no time. Without it, the next export would give the import's time. */
     static final String UNKNOWN = "unknown";

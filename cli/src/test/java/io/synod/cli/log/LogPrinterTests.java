@@ -77,11 +77,12 @@ class LogPrinterTests {
     }
 
     private String tail(String from, boolean follow, long limit, ValueFormat format) throws Exception {
-        return tail(from, new LogPrinter.Options(follow ? LogPrinter.End.NONE : LogPrinter.End.LOCAL, limit, format));
+        return tail(from, new LogPrinter.Options(follow ? LogPrinter.End.NONE : LogPrinter.End.LOCAL, limit, format,
+                ValueFilter.NONE));
     }
 
     private String tailAcknowledged() throws Exception {
-        return tail("1", new LogPrinter.Options(LogPrinter.End.ACKNOWLEDGED, ALL, ValueFormat.RAW));
+        return tail("1", new LogPrinter.Options(LogPrinter.End.ACKNOWLEDGED, ALL, ValueFormat.RAW, ValueFilter.NONE));
     }
 
     private String tail(String from, LogPrinter.Options options) throws Exception {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.cli.log.ValueFilter;
 import io.synod.client.output.RefusalReason;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
@@ -93,7 +94,7 @@ class TransferTests {
 
     private String export() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        LineWriter writer = new LineWriter(out, (_, _) -> {});
+        LineWriter writer = new LineWriter(out, ValueFilter.NONE, (_, _) -> {});
         writer.time(1_000);
         for (int number = 0; number < log.appends.size(); number++) {
             AtomicAppend append = log.appends.get(number);

@@ -18,6 +18,9 @@ public record Labels(List<String> streams, Map<String, String> headers) {
 
     public static final Labels NONE = new Labels(List.of(), new LinkedHashMap<>());
 
+    /** The name of the header in which an imported value has the time that it had before. */
+    public static final String ORIGINAL_TIME = "synod-time";
+
     public Labels {
         streams = streams.size() < 2 ? List.copyOf(streams) : List.copyOf(new LinkedHashSet<>(streams));
         headers = headers.isEmpty() ? Collections.emptyNavigableMap()

@@ -42,12 +42,17 @@ import java.util.List;
 public final class ReadApi {
 
     private static final String FROM_PATTERN =
-            "^(earliest|latest|[0-9]+(:[0-9]+)?|[0-9]{4}-[0-9]{2}-[0-9]{2}T.+)$";
+            "^(earliest|latest|[0-9]+(:[0-9]+)?|[0-9]{4}-[0-9]{2}-[0-9]{2}(T.+)?)$";
 
     private static final Parameter STREAM = texts("stream",
             "Only the values of this stream, or with an asterisk at its end of"
                     + " all streams that begin so; up to 16 times.")
             .with("maxItems", 16).example(List.of("booking-*"));
+
+    private static final Parameter HEADER = texts("header",
+            "Only the values with this header, as NAME:TEXT. If it is repeated, a value needs each name, with any of"
+                    + " the texts for that name.")
+            .example(List.of("type:Booked"));
 
     private static final Parameter SESSION = text(QUERY, "client", "Only the values of this session.")
             .with("pattern", "^[0-9]+/[0-9]+$").example("17/2");
@@ -79,13 +84,14 @@ public final class ReadApi {
                     "curl '{learner}/api/values?stream=booking-17&order=newest&limit=1'")
             .parameter(text(QUERY, "from",
                     "Where to begin: an instance (42), a position (42:7), a time of the log"
-                            + " (2026-12-24T18:00:00Z), earliest or latest. By default earliest, with"
+                            + " (2026-12-24T18:00:00Z), a day in UTC, earliest or latest."
+                            + " By default earliest, with"
                             + " follow=true or order=newest latest. With linearizable=false, a page without it begins"
                             + " with what this learner holds, even if the cluster keeps more.")
                     .with("pattern", FROM_PATTERN).example("42:7"))
-            .parameter(STREAM)
+            .parameter(STREAM).parameter(HEADER)
             .parameter(text(QUERY, "order",
-                    "Only for a page, and neither with wait nor with client: newest reads backwards, the"
+                    "Only for a page, and with none of wait, client and to: newest reads backwards, the"
                             + " values before from.")
                     .with("enum", List.of("oldest", "newest")).with("default", "oldest"))
             .parameter(number(QUERY, "limit",
@@ -96,7 +102,10 @@ public final class ReadApi {
                     "Only for a page: for how many milliseconds an empty page is held back until there is"
                             + " a value.")
                     .with("minimum", 0).with("maximum", ValuePages.WAIT_MILLIS_MAX).with("default", 0))
-            .parameter(number(QUERY, "to", "Only for lines: the last instance.").with("minimum", 1))
+            .parameter(text(QUERY, "to",
+                    "The last instance (42), time of the log (2026-12-24T18:00:00Z) or day in UTC (2026-12-24) to"
+                            + " include.")
+                    .with("pattern", "^([0-9]+|[0-9]{4}-[0-9]{2}-[0-9]{2}(T.+)?)$"))
             .parameter(flag(QUERY, "follow", "Only for lines: continue as values are delivered.")
                     .with("default", false))
             .parameter(SESSION)
@@ -148,9 +157,10 @@ public final class ReadApi {
                     + " docs/build/applications.md lists the close codes.")
             .parameter(text(QUERY, "from",
                     "Where to begin: an instance (42), a position (42:7), a time of the log"
-                            + " (2026-12-24T18:00:00Z), earliest or latest. By default latest.")
+                            + " (2026-12-24T18:00:00Z), a day in UTC, earliest or latest."
+                            + " By default latest.")
                     .with("pattern", FROM_PATTERN).example("42:7"))
-            .parameter(STREAM)
+            .parameter(STREAM).parameter(HEADER)
             .parameter(SESSION)
             .parameter(text(QUERY, "log", "The id of the log that the position is one of.")
                     .example("0a0b0c0d0e0f1011"))

@@ -19,6 +19,8 @@ import io.synod.node.reading.ValueMaker;
 import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.schema.RecordJson;
 import io.synod.node.sharing.Resource;
+import io.synod.read.HeaderFilter;
+import io.synod.read.ReadEnd;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
 import java.io.IOException;
@@ -51,7 +53,7 @@ final class ValueLines extends ValueMaker {
     private final DeliveredLog log;
     private final long idleNanos;
     private final ReadCursor cursor;
-    private final long lastInstance;
+    private final long lastAtStart;
     private final Queue<Line> lines = new ArrayDeque<>();
     private long heldBytes;
     private volatile boolean hasTokenEnded;
@@ -69,18 +71,20 @@ final class ValueLines extends ValueMaker {
         this.request = request;
         this.log = log;
         this.idleNanos = idleNanos;
-        ReadParameters given = new ReadParameters(request.query(), "from", "stream", "to", "limit", "follow", "client",
-                "log", "linearizable", "consumer", "epoch");
+        ReadParameters given =
+                new ReadParameters(request.query(), "from", "stream", "header", "to", "limit", "follow", "client",
+                        "log", "linearizable", "consumer", "epoch");
         boolean follow = given.flag("follow", false);
-        long to = given.number("to", Long.MAX_VALUE, 1, Long.MAX_VALUE);
+        ReadEnd to = given.end();
+        HeaderFilter headers = given.headers();
         ReadRequest read = given.read(follow ? ReadStart.Edge.LATEST : ReadStart.Edge.EARLIEST);
         this.left = given.number("limit", Long.MAX_VALUE, 1, Long.MAX_VALUE);
         if (given.flag("linearizable", !follow)) {
             var unused = ReadPosition.awaitReadable(readIndexes, log);
         }
         // A log that grows faster than it is read would have no end.
-        this.lastInstance = follow ? to : Math.min(to, log.last());
-        this.cursor = new ReadCursor(log, read, false);
+        this.lastAtStart = follow ? Long.MAX_VALUE : log.last();
+        this.cursor = new ReadCursor(log, read, false, to, headers);
         cursor.fence().admitDelivered();
         cursor.requireSameLog();
         this.writtenNanos = System.nanoTime();
@@ -103,7 +107,7 @@ final class ValueLines extends ValueMaker {
             throw ProblemException.overloaded("there are " + subscribers.max()
                     + " subscribers, and no more are taken (paxos.learner.subscribers-max)");
         }
-        try (LogWatch.Follower follower = subscribers.watch().follow(cursor.interest(false, lastInstance));
+        try (LogWatch.Follower follower = subscribers.watch().follow(cursor.interest(false, lastInstance()));
                 ReaderBudget.Hold hold = request.openHold(subscribers.budget())) {
             TokenWatch watch = TokenWatch.start(request.caller(), () -> {
                 hasTokenEnded = true;
@@ -125,6 +129,10 @@ final class ValueLines extends ValueMaker {
         }
     }
 
+    private long lastInstance() {
+        return Math.min(lastAtStart, cursor.lastInstance());
+    }
+
     private void requireToken() {
         if (hasTokenEnded) {
             throw TokenWatch.problem();
@@ -135,7 +143,7 @@ final class ValueLines extends ValueMaker {
         copy(hold);
         String end = null;
         long quietNanosMax = follower.spread(idleNanos);
-        while (left > 0 && cursor.position().instance() <= lastInstance && end == null) {
+        while (left > 0 && cursor.position().instance() <= lastInstance() && end == null) {
             requireToken();
             // Instances without a wanted value may wake the reader all the time, so only the clock can tell.
             if (System.nanoTime() - writtenNanos >= quietNanosMax) {
@@ -215,6 +223,9 @@ final class ValueLines extends ValueMaker {
             if (!cursor.isComplete()) {
                 request.exchange().setHeader(ReadParameters.COMPLETE_HEADER, "false");
             }
+            if (cursor.hasOtherTimes()) {
+                request.exchange().setHeader(ReadParameters.OTHER_TIMES_HEADER, "true");
+            }
             out = request.begin(HttpURLConnection.HTTP_OK, MEDIA_TYPE, Exchange.UNKNOWN_LENGTH);
         }
         return out;
@@ -223,7 +234,7 @@ final class ValueLines extends ValueMaker {
     @Override
     protected boolean wants(long instance) {
         cursor.requireSameLog();
-        return (left > 0 || isInAppend) && instance <= lastInstance;
+        return (left > 0 || isInAppend) && instance <= lastAtStart;
     }
 
     @Override

@@ -18,8 +18,12 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;
+import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.read.HeaderFilter;
+import io.synod.read.ReadEnd;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +40,12 @@ public final class ReadCursor {
     private final @Nullable StreamFilter streams;
     private final ReadFence fence;
     private final LogPosition start;
+    private final ReadEnd end;
+    private final HeaderFilter headers;
+    /** The last instance of the read; {@link Long#MAX_VALUE} until the log is known to have passed the end's time. */
+    private long lastInstance;
+    private boolean hasSkippedErased;
+    private boolean hasMetImported;
     private Selection selection;
     private LogPosition position;
     /** Is true before the first read of the earliest value. If that value is dropped meanwhile, the next counts. */
@@ -46,6 +56,17 @@ public final class ReadCursor {
 
     /** @throws ProblemException if the start cannot be found here */
     public ReadCursor(DeliveredLog log, ReadRequest request, boolean isNewestFirst) {
+        this(log, request, isNewestFirst, ReadEnd.NONE, HeaderFilter.NONE);
+    }
+
+    /**
+     * @param end must be none if the newest values come first
+     * @throws ProblemException if the start cannot be found here
+     */
+    public ReadCursor(DeliveredLog log, ReadRequest request, boolean isNewestFirst, ReadEnd end, HeaderFilter headers) {
+        this.end = end;
+        this.headers = headers;
+        this.lastInstance = end.instance();
         this.log = log;
         this.request = request;
         this.streams = request.streams().isEmpty() ? null
@@ -78,6 +99,34 @@ public final class ReadCursor {
         } catch (RecordDamagedException e) {
             throw ReadProblems.damaged(e);
         }
+    }
+
+    /** Returns the last instance of the read; {@link Long#MAX_VALUE} while the log has not passed its end. */
+    public long lastInstance() {
+        if (end.isTime() && lastInstance == Long.MAX_VALUE) {
+            long last = log.last();
+            try {
+                long later = log.times().find(end.millis() + 1).end();
+                lastInstance = later > last ? Long.MAX_VALUE : later - 1;
+            } catch (RecordDamagedException e) {
+                throw ReadProblems.damaged(e);
+            }
+        }
+        return lastInstance;
+    }
+
+    /** Returns whether most values that the log gives may be left out, so that a read must look at many. */
+    boolean isSparse() {
+        return request.session() != null || !headers.selectsAll();
+    }
+
+    /**
+     * Returns whether this is a read by time of values of which some were imported, and so have a second time. Those
+     * may lie far from the times that are read, so the oldest values are looked at too, where an import usually is.
+     */
+    public boolean hasOtherTimes() {
+        return (end.isTime() || request.from() instanceof ReadStart.Since)
+                && (hasMetImported || ImportedValues.areAtBeginning(log, streams));
     }
 
     private boolean admitBeginning() {
@@ -145,7 +194,7 @@ public final class ReadCursor {
     }
 
     boolean hasOmittedErased() {
-        return selection.hasOmittedErased();
+        return hasSkippedErased || selection.hasOmittedErased();
     }
 
     /** Returns the first retained instance, as the last page must name it. */
@@ -200,12 +249,38 @@ public final class ReadCursor {
         isComplete = LogPosition.atStartOf(first).isBefore(position) || !mayBeginEarlier();
     }
 
-    /** Passes on the values of the wanted session, as far as the fence admits them. */
+    /** A value may come after the search for the end's time, and then shows the end itself. */
+    private boolean isAfterEnd(long instance, long millis) {
+        if (end.isBefore(instance, millis)) {
+            lastInstance = Math.min(lastInstance, instance - 1);
+        }
+        return instance > lastInstance;
+    }
+
+    /** Decoding labels takes time, so a read by position without a filter does not look at them. */
+    private boolean selects(LabeledValue value) {
+        if (headers.selectsAll() && !end.isTime() && !(request.from() instanceof ReadStart.Since)) {
+            return true;
+        }
+        Labels labels = value.labels();
+        hasMetImported |= ImportedValues.isImported(labels);
+        hasSkippedErased |= value.isErased();
+        return headers.selects(labels);
+    }
+
+    /** Goes back to a value that a read backwards has passed. */
+    void returnTo(LogPosition taken) {
+        moveTo(taken);
+        isComplete = true;
+    }
+
+    /** Passes on the wanted values up to the end, as far as the fence admits them. */
     private final class Admitted implements DeliveredLog.ValueConsumer {
 
         private final DeliveredLog.ValueConsumer consumer;
         private long lastInstance;
         private int lastIndex;
+        private long millis;
 
         Admitted(DeliveredLog.ValueConsumer consumer) {
             this.consumer = consumer;
@@ -215,17 +290,18 @@ public final class ReadCursor {
             fence.admit(instance);
             lastInstance = instance;
             lastIndex = index;
-            return request.session() == null || request.session().equals(session);
+            return !isAfterEnd(instance, millis) && (request.session() == null || request.session().equals(session));
         }
 
         @Override
         public void time(long stamp) {
+            millis = LogEntry.Timestamp.millisOf(stamp);
             consumer.time(stamp);
         }
 
         @Override
         public void accept(long instance, int index, SessionId session, long number, Bytes value) {
-            if (admits(instance, index, session)) {
+            if (admits(instance, index, session) && headers.selectsAll()) {
                 consumer.accept(instance, index, session, number, value);
                 valuesRead++;
             }
@@ -233,7 +309,7 @@ public final class ReadCursor {
 
         @Override
         public void acceptLabeled(long instance, int index, SessionId session, long number, LabeledValue value) {
-            if (admits(instance, index, session)) {
+            if (admits(instance, index, session) && selects(value)) {
                 consumer.acceptLabeled(instance, index, session, number, value);
                 valuesRead++;
             }

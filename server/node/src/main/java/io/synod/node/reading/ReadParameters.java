@@ -5,9 +5,11 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.read.HeaderFilter;
 import io.synod.read.ListRequest;
 import io.synod.read.LogEnd;
 import io.synod.read.PageRequest;
+import io.synod.read.ReadEnd;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
 import java.util.ArrayList;
@@ -28,6 +30,9 @@ public final class ReadParameters {
     /** An answer that is no page has this header, with the value false, where a page would not be complete. */
     public static final String COMPLETE_HEADER = "Synod-Complete";
 
+    /** An answer that is no page has this header, with the value true, where a page would have {@code otherTimes}. */
+    public static final String OTHER_TIMES_HEADER = "Synod-Other-Times";
+
     private static final int SHOWN_CHARS_MAX = 60;
 
     private final Map<String, String[]> given;
@@ -45,7 +50,7 @@ public final class ReadParameters {
                         "there is no parameter '" + name + "'; the parameters are " + String.join(", ",
                                 names));
             }
-            if (values.length > 1 && !name.equals("stream")) {
+            if (values.length > 1 && !name.equals("stream") && !name.equals("header")) {
                 throw ProblemException.badRequest("parameter " + name + " is given " + values.length
                         + " times; must be given once");
             }
@@ -79,6 +84,21 @@ public final class ReadParameters {
         }
         return new ReadRequest(from == null ? otherwise : startOf(from), text("log"), streams, client(), text("object"),
                 consumer == null ? "" : checked("", () -> StreamLimits.name("consumer", consumer)).utf8(), epoch);
+    }
+
+    /** {@code to}: where the read ends. */
+    public ReadEnd end() {
+        String to = text("to");
+        ReadEnd end = to == null ? ReadEnd.NONE : ReadEnd.parse(to);
+        if (end == null) {
+            throw wrong("to", String.valueOf(to), ReadEnd.ALLOWED);
+        }
+        return end;
+    }
+
+    /** {@code header}: the headers that a value must have. */
+    public HeaderFilter headers() {
+        return checked("", () -> HeaderFilter.of(List.of(given.getOrDefault("header", new String[0]))));
     }
 
     /** Reads a value of the parameter {@code from}. */

@@ -31,7 +31,7 @@ public record ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source r
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MAX = 10_000;
     private static final long PAGE_BYTES_MAX = 1 << 20;
-    /** How many values are looked at in one read for those of one session. */
+    /** How many values are looked at in one read for those of one session, or with some headers. */
     private static final int VALUES_A_SCAN = 8_192;
     /** How often the log is read in vain for one page; each read has bounds of its own. */
     private static final int READS_MAX = 16;
@@ -46,20 +46,21 @@ public record ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source r
      * @throws PositionGoneException if the page begins before what is retained
      */
     public ValuePage page(Map<String, String[]> query, ReaderBudget.Hold hold) throws InterruptedException {
-        ReadParameters given = new ReadParameters(query, "from", "stream", "order", "limit", "wait", "client", "log",
-                "linearizable", "consumer", "epoch");
+        ReadParameters given =
+                new ReadParameters(query, "from", "to", "stream", "header", "order", "limit", "wait", "client", "log",
+                        "linearizable", "consumer", "epoch");
         boolean backwards = given.isNewestFirst();
         boolean isLinearizable = given.flag("linearizable", true);
         ReadRequest request = given.read(
                 backwards ? ReadStart.Edge.LATEST : isLinearizable ? ReadStart.Edge.EARLIEST : ReadStart.Edge.HELD);
-        if (backwards && (given.text("wait") != null || request.session() != null)) {
-            throw ProblemException.badRequest("order=newest takes neither wait nor client");
+        if (backwards && (given.text("wait") != null || request.session() != null || given.text("to") != null)) {
+            throw ProblemException.badRequest("order=newest takes none of wait, client and to");
         }
         int limit = (int) given.number("limit", LIMIT_DEFAULT, 1, LIMIT_MAX);
         long waitMillis = given.number("wait", 0, 0, WAIT_MILLIS_MAX);
         // The start and the log's id are judged afterwards, since a learner that is behind would get both wrong.
         ReadIndex readIndex = isLinearizable ? ReadPosition.awaitReadable(readIndexes, log) : null;
-        ReadCursor cursor = new ReadCursor(log, request, backwards);
+        ReadCursor cursor = new ReadCursor(log, request, backwards, given.end(), given.headers());
         cursor.requireSameLog();
         cursor.fence().admitDelivered();
         Reader reader = new Reader(cursor, limit);
@@ -80,7 +81,7 @@ public record ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source r
     /** Instances that deliver nothing are passed without an answer. The first read gets what has come meanwhile. */
     private void awaitValues(Reader reader, long waitNanos, ReaderBudget.Hold hold) throws InterruptedException {
         long deadline = System.nanoTime() + waitNanos;
-        try (LogWatch.Follower follower = watch.follow(reader.cursor.interest(false, Long.MAX_VALUE))) {
+        try (LogWatch.Follower follower = watch.follow(reader.cursor.interest(false, reader.cursor.lastInstance()))) {
             while (!reader.read()) {
                 hold.release();
                 if (!reader.cursor.await(follower, deadline - System.nanoTime())) {
@@ -98,13 +99,15 @@ public record ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source r
                 || reader.values.stream().anyMatch(value -> value.erased() != null);
         // What came after the read is left out, or a reader of a busy log would need another page to see the end.
         long reached = next.index() == 0 ? next.instance() - 1 : next.instance();
-        long last = Math.min(log.last(), Math.max(reader.lastBeforeRead, reached));
+        long last = Math.min(Math.min(log.last(), reader.cursor.lastInstance()),
+                Math.max(reader.lastBeforeRead, reached));
         LogId logId = log.logId();
         return new ValuePage(logId.toString(), reader.values, next.toString(), reader.cursor.first(), last,
                 reader.cursor.isComplete(), hasErased, reader.lastErasure,
                 streams == null ? null : log.erasedStreams().lastErasureOf(streams),
                 streams == null || reader.mark == AtomicAppend.NO_MARK ? null : reader.mark,
-                ReadPosition.confirmation(readIndex, logId), log.availability().stopped(), log.availability().paused());
+                ReadPosition.confirmation(readIndex, logId), log.availability().stopped(), log.availability().paused(),
+                reader.cursor.hasOtherTimes() ? true : null);
     }
 
     private static void reserve(ReaderBudget.Hold hold) throws InterruptedException {
@@ -155,31 +158,47 @@ public record ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source r
         /** Reads until there are values, or enough was looked at in vain. Returns false if the log ends first. */
         boolean read() {
             lastBeforeRead = log.last();
-            boolean isOfSession = cursor.request().session() != null;
-            for (int reads = 0; reads < READS_MAX && values.isEmpty(); reads++) {
-                cursor.readPage(isOfSession ? VALUES_A_SCAN : limit, PAGE_BYTES_MAX, this);
-                if (values.isEmpty() && cursor.position().instance() > log.last()) {
+            for (int reads = 0; reads < READS_MAX && values.isEmpty() && !isAtEnd(); reads++) {
+                cursor.readPage(valuesARead(), PAGE_BYTES_MAX, this);
+                if (isAtEnd()) {
+                    // The values after the end were passed, and must not be lost to a reader that goes on from here.
+                    cursor.moveTo(LogPosition.atStartOf(cursor.lastInstance() + 1));
+                } else if (values.isEmpty() && cursor.position().instance() > log.last()) {
                     return false;
                 }
             }
-            if (isOfSession && values.size() >= limit) {
+            if (cursor.isSparse() && values.size() >= limit) {
                 // More was looked at than there is room for.
                 cursor.moveTo(new LogPosition(values.getLast().instance(), values.getLast().index() + 1));
             }
             return true;
         }
 
+        private boolean isAtEnd() {
+            return cursor.position().instance() > cursor.lastInstance();
+        }
+
+        private int valuesARead() {
+            return cursor.isSparse() ? VALUES_A_SCAN : limit;
+        }
+
         void readBackwards() {
             int reads = 0;
             do {
-                cursor.readPageBackwards(limit, PAGE_BYTES_MAX, this);
+                cursor.readPageBackwards(valuesARead(), PAGE_BYTES_MAX, this);
             } while (++reads < READS_MAX && values.isEmpty()
                     && LogPosition.atStartOf(cursor.first()).isBefore(cursor.position()));
+            if (cursor.isSparse() && values.size() >= limit) {
+                // The values of an append come in their own order, so the last value need not be the oldest.
+                long oldest = values.getLast().instance();
+                cursor.returnTo(new LogPosition(oldest, values.stream().filter(value -> value.instance() == oldest)
+                        .mapToInt(DeliveredValue::index).min().orElseThrow()));
+            }
         }
 
         @Override
         protected boolean wants(long instance) {
-            return cursor.request().session() == null || values.size() < limit || isInAppend;
+            return !cursor.isSparse() || values.size() < limit || isInAppend;
         }
 
         @Override
@@ -189,6 +208,11 @@ public record ValuePages(DeliveredLog log, LogWatch watch, ReadPosition.Source r
 
         @Override
         protected void take(DeliveredValue value, boolean hasMore) {
+            // A filter may have left out the rest of an append, so the next value need not belong to it.
+            if (cursor.isSparse() && values.size() >= limit && !value.isOfSameAppend(values.getLast())) {
+                isInAppend = false;
+                return;
+            }
             values.add(value);
             heldBytes += heapBytes(value);
             isInAppend = hasMore;

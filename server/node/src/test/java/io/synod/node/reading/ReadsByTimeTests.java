@@ -3,6 +3,7 @@ package io.synod.node.reading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.answer.DeliveredValue;
+import io.synod.answer.ValuePage;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.log.DeliveredLog;
@@ -107,6 +108,29 @@ class ReadsByTimeTests {
             }
         }
         assertThat(cases).isEqualTo(256 * 17);
+    }
+
+    @Test
+    void pagesEndWithATimeOrAnInstanceAndSayWhereTheRestBegins() throws InterruptedException {
+        DeliveredLog log = logOf(10, 20, 20, UNTIMED, 30, 40);
+
+        for (String[] to : List.of(time(20), time(29), new String[] {"4"})) {
+            ValuePage page = pages(log).page(Map.of("from", time(11), "to", to), hold());
+            assertThat(page.values()).extracting(DeliveredValue::instance).containsExactly(2L, 3L, 4L);
+            assertThat(page.next()).isEqualTo("5:0");
+            assertThat(page.lastInstance()).isEqualTo(4);
+        }
+        assertThat(pages(log).page(Map.of("to", time(99)), hold()).values()).hasSize(6);
+        assertThat(pages(log).page(Map.of("to", time(9), "wait", new String[] {"60000"}), hold()).values()).isEmpty();
+    }
+
+    @Test
+    void aDateIsAWholeDayInUtc() throws InterruptedException {
+        long day = 86_400_000;
+        String[] second = {"1970-01-02"};
+
+        assertThat(pages(logOf(day - 1, day, 2 * day - 1, 2 * day)).page(Map.of("from", second, "to", second), hold())
+                .values()).extracting(DeliveredValue::instance).containsExactly(2L, 3L);
     }
 
     private static long nearest(long[] times, int from, int step, long otherwise) {

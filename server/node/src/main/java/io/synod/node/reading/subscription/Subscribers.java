@@ -115,6 +115,9 @@ public final class Subscribers implements AutoCloseable {
         if (!subscription.cursor().isComplete()) {
             headers.accept(ReadParameters.COMPLETE_HEADER, "false");
         }
+        if (subscription.cursor().hasOtherTimes()) {
+            headers.accept(ReadParameters.OTHER_TIMES_HEADER, "true");
+        }
         return subscription;
     }
 

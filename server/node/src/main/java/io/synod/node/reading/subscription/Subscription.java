@@ -4,6 +4,7 @@ import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadCursor;
 import io.synod.node.reading.ReadParameters;
+import io.synod.read.ReadEnd;
 import io.synod.read.ReadStart;
 import java.util.Map;
 
@@ -20,9 +21,11 @@ public record Subscription(ReadCursor cursor, boolean progress) {
      * @throws ProblemException if something is not allowed
      */
     public static Subscription of(Map<String, String[]> query, DeliveredLog log) {
-        ReadParameters given = new ReadParameters(query, "from", "stream", "client", "log", "progress", "ticket",
-                "consumer", "epoch");
-        return new Subscription(new ReadCursor(log, given.read(ReadStart.Edge.LATEST), false),
+        ReadParameters given =
+                new ReadParameters(query, "from", "stream", "header", "client", "log", "progress", "ticket",
+                        "consumer", "epoch");
+        return new Subscription(
+                new ReadCursor(log, given.read(ReadStart.Edge.LATEST), false, ReadEnd.NONE, given.headers()),
                 given.flag("progress", false));
     }
 }
