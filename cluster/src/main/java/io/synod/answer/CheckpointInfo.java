@@ -18,6 +18,11 @@ public record CheckpointInfo(
         @JsonDoc(value = "When it was stored", keywords = "'format':'date-time'") String time,
         long bytes) {
 
+    /** Names a checkpoint in a message. The name is empty if it has none. */
+    public static String inWords(String name, long instance) {
+        return "the checkpoint " + (name.isEmpty() ? "" : "'" + name + "' ") + "at instance " + instance;
+    }
+
     public static CheckpointInfo of(Checkpoint checkpoint) {
         return new CheckpointInfo(checkpoint.name().isEmpty() ? null : checkpoint.name(), checkpoint.instance(),
                 checkpoint.logId().toString(), Instant.ofEpochMilli(checkpoint.timeMillis()).toString(),

@@ -24,11 +24,14 @@ public record LogSummary(
         int consumerCount,
         @JsonDoc(value = "First those that need attention, then those that retention is nearest to, then those that"
                 + " are furthest behind",
-                keywords = "'maxItems':20") List<ConsumerStatus> consumers) {
+                keywords = "'maxItems':20") List<ConsumerStatus> consumers,
+        @JsonDoc(value = "The oldest among the newest checkpoints of applications; null if there is none",
+                optional = true) @Nullable CheckpointRisk oldestCheckpoint) {
 
     /** Returns this summary with another account of its consumers. */
     public LogSummary with(List<ConsumerStatus> shown) {
         return new LogSummary(firstInstance, firstTime, usedBytes, freeBytes, retentionBytes, retentionInstances,
-                retentionAgeMillis, retainedBytes, clusterRetention, overruledRetention, consumerCount, shown);
+                retentionAgeMillis, retainedBytes, clusterRetention, overruledRetention, consumerCount, shown,
+                oldestCheckpoint);
     }
 }

@@ -1,6 +1,7 @@
 package io.synod.health;
 
 import io.synod.acceptor.view.RejoinRemedy;
+import io.synod.answer.CheckpointInfo;
 import io.synod.answer.Sickness;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.property.ConfigurationException;
@@ -375,6 +376,18 @@ public record ServiceReport(String name, NodeType type, int id, Presence presenc
             }
         }
         return "";
+    }
+
+    /** Describes a checkpoint that retention has passed or is near to, as {@link #lateConsumer} does. */
+    String lateCheckpoint() {
+        String at = "/log/oldestCheckpoint/";
+        String called = CheckpointInfo.inWords(printable(view.text(at + "name")), view.number(at + "instance", 0));
+        long percent = percent(at + "retentionUsed");
+        if (view.text(at + "retained").equals("false")) {
+            return "The retention of " + name + " has passed " + called + ", so no application can start from it";
+        }
+        return ConsumerHealth.isLate(0, percent)
+                ? "The log after " + called + " takes " + percent + " % of the retention of " + name : "";
     }
 
     /** Returns the instance of the last erasure that the learner has delivered; 0 if it knows of none. */

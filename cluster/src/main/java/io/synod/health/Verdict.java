@@ -185,6 +185,12 @@ public record Verdict(Level level, String title, String text) {
     }
 
     private static @Nullable Verdict ofRetention(ClusterReport now) {
+        String late = now.services().stream().map(ServiceReport::lateCheckpoint).filter(text -> !text.isEmpty())
+                .findFirst().orElse("");
+        if (!late.isEmpty()) {
+            return new Verdict(Level.WARN, "A checkpoint is behind.",
+                    late + ". Have the application store a later checkpoint, or delete the obsolete ones.");
+        }
         List<ServiceReport> filling = those(now, RoleType.LEARNER, ServiceReport::outgrowsDisk);
         if (!filling.isEmpty()) {
             return new Verdict(Level.WARN, "A disk fills up.", "The log has taken more than three quarters of its room"

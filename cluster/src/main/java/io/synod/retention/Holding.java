@@ -80,7 +80,7 @@ public record Holding(boolean hasDisk, long first, long last, Lack lack, Retenti
 
     /** Returns whether the log on the disk goes back as far as some limits would keep it. */
     public boolean satisfies(Retention wanted) {
-        return hasDisk() && (first == 1 || Arrays.stream(Kind.values())
+        return hasDisk() && (first <= wanted.droppedThrough() + 1 || Arrays.stream(Kind.values())
                 .anyMatch(kind -> limits.get(kind) >= wanted.get(kind) && reach.get(kind) > wanted.get(kind)));
     }
 

@@ -14,9 +14,10 @@ import java.util.NavigableMap;
  * @param bytesMax how many bytes of instances and snapshots are kept at most; the newest snapshot and the log after it
  *     always stay
  * @param ageMillisMax how old an instance becomes before it is dropped
+ * @param droppedThrough the instance up to which an operator has dropped the log; 0 if none has
  */
 @Deterministic
-public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
+public record Retention(long instancesMax, long bytesMax, long ageMillisMax, long droppedThrough) {
 
     /** Keeps the whole log. */
     public static final Retention ALL = new Retention(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
@@ -26,6 +27,16 @@ public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
             throw new IllegalArgumentException("retention is " + instancesMax + " instances, " + bytesMax + " bytes, "
                     + ageMillisMax + " ms; each must be 1 or more");
         }
+    }
+
+    /** Makes limits for a log of which no operator has dropped anything. */
+    public Retention(long instancesMax, long bytesMax, long ageMillisMax) {
+        this(instancesMax, bytesMax, ageMillisMax, 0);
+    }
+
+    /** Returns these limits with the log dropped at least up to an instance. */
+    public Retention drop(long through) {
+        return new Retention(instancesMax, bytesMax, ageMillisMax, Math.max(droppedThrough, through));
     }
 
     /** @param limits none of them is open */
@@ -62,7 +73,7 @@ public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
 
     /**
      * Returns the mark up to which the log is dropped: the lowest mark that leaves the log within its limits, or the
-     * newest mark that is too old if that mark is higher.
+     * newest mark that is too old or dropped if that mark is higher.
      *
      * @param marks the marks by instance; the first mark is where the log is cut now
      * @param last the last instance kept
@@ -79,7 +90,7 @@ public record Retention(long instancesMax, long bytesMax, long ageMillisMax) {
         }
         long old = marks.firstKey();
         for (Map.Entry<Long, Mark> entry : marks.entrySet()) {
-            if (nowMillis - entry.getValue().timeMillis() > ageMillisMax) {
+            if (nowMillis - entry.getValue().timeMillis() > ageMillisMax || entry.getKey() <= droppedThrough) {
                 old = entry.getKey();
             }
         }

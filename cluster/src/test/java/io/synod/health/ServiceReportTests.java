@@ -42,4 +42,20 @@ class ServiceReportTests {
                 null, true, pointer -> view.getOrDefault(pointer, ""));
         assertThat(report.lateConsumer()).isEqualTo(expected);
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            ""    | ""  | ""
+            true  | 0.4 | ""
+            true  | 0.5 | The log after the checkpoint 'kv' at instance 7 takes 50 % of the retention of learner-0
+            false | 1   | The retention of learner-0 has passed the checkpoint 'kv' at instance 7
+            """)
+    void aCheckpointIsJudgedLikeAConsumer(String retained, String used, String expected) {
+        String at = "/log/oldestCheckpoint/";
+        Map<String, String> view =
+                Map.of(at + "name", "kv", at + "instance", "7", at + "retained", retained, at + "retentionUsed", used);
+        ServiceReport report = new ServiceReport("learner-0", NodeType.LEARNER, 0, ServiceReport.Presence.UNSEEN,
+                null, true, pointer -> view.getOrDefault(pointer, ""));
+        assertThat(report.lateCheckpoint().split(",", 2)[0]).isEqualTo(expected);
+    }
 }

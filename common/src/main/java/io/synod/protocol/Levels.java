@@ -53,6 +53,9 @@ public record Levels(int lowest, int highest) {
     /** From this level on, no learner acknowledges an erasure before the erasure mark is behind it (rule E13). */
     public static final int ERASURE_MARK = 7;
 
+    /** From this level on, an operator can drop the log before an instance (rule K15). */
+    public static final int DROPPING = 8;
+
     /**
      * The highest level that is spoken to and by clients. Higher levels add bytes only among members, so raising the
      * level beyond this one locks out no application (rule M26).
@@ -66,11 +69,11 @@ public record Levels(int lowest, int highest) {
     public static final int FLOOR = ERASURE_MARK;
 
     /** The levels that this build speaks. */
-    public static final Levels OWN = new Levels(OLDEST, ERASURE_MARK);
+    public static final Levels OWN = new Levels(OLDEST, DROPPING);
 
     public Levels {
-        if (lowest < OLDEST || highest < lowest || highest > ERASURE_MARK) {
-            throw new IllegalArgumentException("levels must be between " + OLDEST + " and " + ERASURE_MARK
+        if (lowest < OLDEST || highest < lowest || highest > DROPPING) {
+            throw new IllegalArgumentException("levels must be between " + OLDEST + " and " + DROPPING
                     + ", not " + lowest + " to " + highest);
         }
     }

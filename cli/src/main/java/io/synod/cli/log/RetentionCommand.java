@@ -15,6 +15,8 @@ import java.io.Console;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,26 +31,30 @@ import tools.jackson.databind.node.ObjectNode;
         description = {
                 "Shows how much of the log the cluster keeps, and what each learner holds.",
                 "\"set LIMITS\" changes the limits for all learners, and needs an operator's token. Before it lowers a "
-                        + "limit, it says what would be dropped, and asks."
+                        + "limit, it says what would be dropped, and asks.",
+                "\"drop INSTANCE\" makes all learners drop the log before that instance, once, and asks too. It is "
+                        + "refused if the newest checkpoint of an application needs an earlier instance."
         })
 public final class RetentionCommand extends Subcommand {
 
     enum Action {
-        SHOW, SET
+        SHOW, SET, DROP
     }
+
+    private static final Pattern POSITION = Pattern.compile("([1-9]\\d{0,17})(:\\d{1,9})?");
 
     @Mixin
     private ClusterOption cluster = new ClusterOption();
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "show|set", description = "What to do. Default: show.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "show|set|drop", description = "What to do. Default: show.")
     private Action action = Action.SHOW;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "LIMITS",
+    @Parameters(index = "1", arity = "0..1", paramLabel = "LIMITS|INSTANCE",
             description = "unlimited, or limits such as age=30d,bytes=20GB,instances=unlimited. A limit that is left "
-                    + "out stays as it is.")
+                    + "out stays as it is. For drop, the first instance that stays.")
     private @Nullable String text;
 
-    @Option(names = "--yes", description = "Lower a limit without asking.")
+    @Option(names = "--yes", description = "Lower a limit, or drop, without asking.")
     private boolean confirmed;
 
     @Option(names = "--format", paramLabel = "text|json", defaultValue = "text",
@@ -57,41 +63,67 @@ public final class RetentionCommand extends Subcommand {
 
     @Override
     protected void execute() {
-        if ((text == null) == (action == Action.SET) || confirmed && action != Action.SET) {
-            throw new CommandFailure(ExitStatus.USAGE, action == Action.SET
-                    ? "retention set takes LIMITS, such as unlimited or age=30d,bytes=20GB"
-                    : "only retention set takes LIMITS and --yes");
+        if (action == Action.SHOW ? text != null || confirmed : text == null) {
+            throw new CommandFailure(ExitStatus.USAGE, switch (action) {
+                case SET -> "retention set takes LIMITS, such as unlimited or age=30d,bytes=20GB";
+                case DROP -> "retention drop takes INSTANCE, the first instance that stays";
+                case SHOW -> "only retention set takes LIMITS and --yes, and retention drop INSTANCE and --yes";
+            });
         }
-        RetentionLimits limits = text == null ? RetentionLimits.NONE : RetentionLimits.parse("LIMITS", text);
+        String argument = String.valueOf(text);
+        RetentionLimits limits =
+                action == Action.SET ? RetentionLimits.parse("LIMITS", argument) : RetentionLimits.NONE;
+        long before = action == Action.DROP ? instanceIn(argument) : 0;
         ClusterFile file = cluster.read();
         RetentionClient client = new RetentionClient(cluster.roster(file), cluster.calls(file));
         List<Told> learners = client.ask(limits);
         RetentionStatus status = Objects.requireNonNull(learners.getFirst().status());
-        if (action == Action.SET) {
-            print(client.set(learners, limits, isLoweringConfirmed(learners)), List.of());
-        } else {
-            print(status, learners);
+        switch (action) {
+            case SHOW -> print(status, learners);
+            case SET -> print(client.set(learners, limits, isLoweringConfirmed(learners)), List.of());
+            case DROP -> {
+                confirm("that drops the values of all streams before instance " + before, "Drop them?");
+                print(client.dropBefore(learners, before), List.of());
+            }
         }
     }
 
+    /** Learners drop whole instances, so a position such as 42:7 keeps all of its instance. */
+    private static long instanceIn(String text) {
+        Matcher parts = POSITION.matcher(text.strip());
+        if (!parts.matches()) {
+            throw new CommandFailure(ExitStatus.USAGE,
+                    "INSTANCE is '" + text + "'; must be an instance from 1, or a position such as 42:0");
+        }
+        return Long.parseLong(parts.group(1));
+    }
+
     /** Returns false if no limit would be lowered. */
-    @SuppressWarnings("SystemConsoleNull") // from Java 25 on it is null again without a terminal
     private boolean isLoweringConfirmed(List<Told> learners) {
         List<String> losses = RetentionClient.losses(learners);
-        losses.forEach(line -> err().println("synod: " + line));
-        if (confirmed || losses.isEmpty()) {
+        losses.forEach(line -> err().println("synod: " + ControlCharacters.escape(line)));
+        if (losses.isEmpty()) {
             return confirmed;
+        }
+        confirm("that lowers the retention", "Lower the retention?");
+        return true;
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // from Java 25 on it is null again without a terminal
+    private void confirm(String effect, String question) {
+        if (confirmed) {
+            return;
         }
         Console console = System.console();
         if (console == null || !console.isTerminal()) {
             throw new CommandFailure(ExitStatus.USAGE,
-                    "that lowers the retention, and dropped values are gone for good; --yes confirms that");
+                    effect + ", and dropped values are gone for good; --yes confirms that");
         }
-        String answer = console.readLine("Dropped values are gone for good. Lower the retention? [y/N] ");
+        String answer =
+                console.readLine("synod: %s, and dropped values are gone for good. %s [y/N] ", effect, question);
         if (answer == null || !answer.strip().matches("(?i)y|yes")) {
             throw new CommandFailure(ExitStatus.REFUSED, "the retention stays as it is");
         }
-        return true;
     }
 
     private void print(RetentionStatus status, List<Told> learners) {
@@ -117,6 +149,9 @@ public final class RetentionCommand extends Subcommand {
             return;
         }
         out.println("The cluster keeps " + status.limits() + ".");
+        if (status.droppedBefore() != null) {
+            out.println("An operator has dropped the log before instance " + status.droppedBefore() + ".");
+        }
         if (status.chosen().isEmpty()) {
             out.println("Nobody has chosen a limit. 'synod retention set' chooses one.");
         }
@@ -125,6 +160,9 @@ public final class RetentionCommand extends Subcommand {
     private static ObjectNode json(RetentionStatus status, List<Told> learners) {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("logId", status.logId())
                 .put("limits", status.limits()).put("chosen", status.chosen()).put("inLog", status.inLog());
+        if (status.droppedBefore() != null) {
+            json.put("droppedBefore", status.droppedBefore());
+        }
         for (Told told : learners) {
             ObjectNode one = json.withArrayProperty("learners").addObject().put("name", told.name());
             RetentionStatus own = told.status();

@@ -19,8 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
 /** Asks the learners of a cluster about retention, and changes it through one of them. */
 public record RetentionClient(Roster roster, ServiceCalls calls) {
 
-    /** This exceeds the waits of a learner for the end of the log and for the decision. */
-    private static final Duration CHANGE_MAX = Duration.ofSeconds(40);
+    /** This exceeds the waits of a learner for the end of the log, for checkpoints and for the decision. */
+    private static final Duration CHANGE_MAX = Duration.ofSeconds(60);
 
     private static final Duration ANSWER_MAX = Duration.ofSeconds(3);
 
@@ -72,6 +72,20 @@ public record RetentionClient(Roster roster, ServiceCalls calls) {
     public RetentionStatus set(List<Told> learners, RetentionLimits limits, boolean mayLower) {
         ObjectNode body = JsonNodeFactory.instance.objectNode().put("confirm", mayLower);
         limits.toProperties().forEach((name, text) -> body.put(name.substring(RetentionLimits.PREFIX.length()), text));
+        return change(learners, body);
+    }
+
+    /**
+     * Drops the log before an instance, through the first of the learners that takes the call.
+     *
+     * @param learners the result of {@link #ask}
+     * @throws CommandFailure if the change is refused, or its outcome is unknown
+     */
+    public RetentionStatus dropBefore(List<Told> learners, long instance) {
+        return change(learners, JsonNodeFactory.instance.objectNode().put("confirm", true).put("before", instance));
+    }
+
+    private static RetentionStatus change(List<Told> learners, ObjectNode body) {
         String refusal = "";
         for (Told told : learners.stream().filter(one -> one.status != null).toList()) {
             JsonCalls.Answer answer;

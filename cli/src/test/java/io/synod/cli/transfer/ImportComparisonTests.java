@@ -143,7 +143,7 @@ class ImportComparisonTests {
             """)
     void retentionMustHaveRoom(String limits, long first, long heldMb, int addedMb, boolean fits) throws IOException {
         RetentionRoom room = new RetentionRoom(
-                new RetentionStatus("", limits, limits, "", "", true, first, 0, null), heldMb << 20);
+                new RetentionStatus("", limits, limits, "", "", true, first, 0, null, null), heldMb << 20);
         ImportInput.Step step = Objects.requireNonNull(inputOf(rows(1, 1)).next());
         room.add(new ImportInput.Step(1, step.values(), addedMb << 20, step.before(), step.after()));
         assertThat(room.refusal() == null).isEqualTo(fits);

@@ -21,12 +21,15 @@ public record LogRetention(boolean isInLog, long revision, ClusterRetention poli
     /** The retention of a log that has just been raised to protocol level 5. */
     static final LogRetention UPGRADED = new LogRetention(true, 0, ClusterRetention.NONE, true);
 
-    static final int BYTES = Long.BYTES + ClusterRetention.BYTES + 1;
+    static final int BYTES_MAX = Long.BYTES + ClusterRetention.LIMITS_BYTES + 1 + Long.BYTES;
 
     private static final int FORMED_BELOW_5 = 0;
 
     /** Versions up to 0.7.0 also write 1, which would make them apply their default limits. */
     private static final int FORMED_LATER = 2;
+
+    /** This bit of the same byte says that the instance follows up to which an operator has dropped the log. */
+    private static final int DROPS = 4;
 
     /** Returns the retention after the next instance, which is read at level 5 or higher. */
     LogRetention after(long instance, Bytes batch) {
@@ -39,18 +42,25 @@ public record LogRetention(boolean isInLog, long revision, ClusterRetention poli
     }
 
     void writeTo(ByteBuffer out) {
-        policy.writeTo(out.putLong(revision));
-        out.put((byte) (isFormedBelow5 ? FORMED_BELOW_5 : FORMED_LATER));
+        policy.writeLimitsTo(out.putLong(revision));
+        int formed = isFormedBelow5 ? FORMED_BELOW_5 : FORMED_LATER;
+        if (policy.droppedThrough() == 0) {
+            out.put((byte) formed);
+        } else {
+            out.put((byte) (formed | DROPS)).putLong(policy.droppedThrough());
+        }
     }
 
     /** @throws IllegalArgumentException if the bytes are damaged */
     static LogRetention read(ByteBuffer in) {
         long revision = in.getLong();
-        ClusterRetention policy = ClusterRetention.read(in);
-        int formed = in.get();
-        if (revision < 0 || policy == null || formed < FORMED_BELOW_5 || formed > FORMED_LATER) {
+        ClusterRetention policy = ClusterRetention.readLimits(in);
+        int flags = in.get();
+        int formed = flags & ~DROPS;
+        long droppedThrough = flags == formed ? 0 : in.getLong();
+        if (revision < 0 || droppedThrough < 0 || policy == null || formed < FORMED_BELOW_5 || formed > FORMED_LATER) {
             throw new IllegalArgumentException("a snapshot whose policy of retention is out of range");
         }
-        return new LogRetention(true, revision, policy, formed == FORMED_BELOW_5);
+        return new LogRetention(true, revision, policy.drop(droppedThrough), formed == FORMED_BELOW_5);
     }
 }

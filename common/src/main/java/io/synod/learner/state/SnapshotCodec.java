@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  *   from format 4 on: level (1), next level (1), first instance of the next level (8)
  *   only in format 7:
  *     instance of the last change of retention (8), the policy (48), the log was formed (1: 0 below level 5,
- *     1 or 2 at a higher level)
+ *     1 or 2 at a higher level; plus 4 if the next field is there), the log is dropped through instance (8)
  *   from format 6 on:
  *     last instance with an erasure (8)
  *     has streams (1; the value is 0 or 1), objects are unknown through instance (8), that past is confirmed (1)
@@ -127,7 +127,7 @@ final class SnapshotCodec {
     }
 
     static int headLength(@Nullable ObjectTable objects, RollingHash hash) {
-        return HEADER_BYTES_MAX + (objects == null ? 0 : LogRetention.BYTES + Long.BYTES + 1 + objects.length())
+        return HEADER_BYTES_MAX + (objects == null ? 0 : LogRetention.BYTES_MAX + Long.BYTES + 1 + objects.length())
                 + HASH_BYTES * hash.kept().size()
                 + LIMITS_BYTES;
     }

@@ -307,7 +307,7 @@ final class MessageDecoder {
     }
 
     private static LogEntry.RetentionChange retentionChange(WireReader in) {
-        LogEntry.RetentionChange change = LogEntry.RetentionChange.of(in.getBytes(LogEntry.RetentionChange.BODY_BYTES));
+        LogEntry.RetentionChange change = LogEntry.RetentionChange.of(in.getRest());
         in.require(change != null);
         return change == null ? new LogEntry.RetentionChange(0, ClusterRetention.NONE) : change;
     }

@@ -135,34 +135,43 @@ public sealed interface LogEntry {
      */
     record RetentionChange(long follows, ClusterRetention policy) implements LogEntry {
 
-        /** How many bytes the entry's body has. */
-        public static final int BODY_BYTES = Long.BYTES + ClusterRetention.BYTES;
+        /** The body has eight bytes more once an operator has dropped a part of the log. */
+        private static final int BODY_BYTES_MIN = Long.BYTES + ClusterRetention.LIMITS_BYTES;
 
         /** Returns the batch's change if that is the batch's only entry, and otherwise null. */
         public static @Nullable RetentionChange in(Bytes batch) {
-            return batch.length() == EntryLayout.HEADER_BYTES + BODY_BYTES && batch.at(0) == EntryLayout.KIND_RETENTION
-                    && batch.intAt(1) == BODY_BYTES ? of(batch.slice(EntryLayout.HEADER_BYTES, BODY_BYTES)) : null;
+            int length = batch.length() - EntryLayout.HEADER_BYTES;
+            return length >= BODY_BYTES_MIN && batch.at(0) == EntryLayout.KIND_RETENTION && batch.intAt(1) == length
+                    ? of(batch.slice(EntryLayout.HEADER_BYTES, length)) : null;
         }
 
         /** Reads an entry's body. Returns null if the body is malformed. */
         public static @Nullable RetentionChange of(Bytes body) {
-            if (body.length() != BODY_BYTES) {
+            boolean drops = body.length() == BODY_BYTES_MIN + Long.BYTES;
+            if (body.length() != BODY_BYTES_MIN && !drops) {
                 return null;
             }
             ByteBuffer in = body.buffer();
             long follows = in.getLong();
-            ClusterRetention policy = ClusterRetention.read(in);
-            return follows < 0 || policy == null ? null : new RetentionChange(follows, policy);
+            ClusterRetention limits = ClusterRetention.readLimits(in);
+            long droppedThrough = drops ? in.getLong() : 0;
+            return follows < 0 || limits == null || drops && droppedThrough < 1 ? null
+                    : new RetentionChange(follows, limits.drop(droppedThrough));
         }
 
         public Bytes body() {
-            return toBatch().slice(EntryLayout.HEADER_BYTES, BODY_BYTES);
+            Bytes batch = toBatch();
+            return batch.slice(EntryLayout.HEADER_BYTES, batch.length() - EntryLayout.HEADER_BYTES);
         }
 
         /** Returns the batch that holds this entry, and nothing else. */
         public Bytes toBatch() {
-            ByteBuffer out = ByteBuffer.allocate(EntryLayout.HEADER_BYTES + BODY_BYTES);
-            policy.writeTo(out.put((byte) EntryLayout.KIND_RETENTION).putInt(BODY_BYTES).putLong(follows));
+            int length = BODY_BYTES_MIN + (policy.droppedThrough() == 0 ? 0 : Long.BYTES);
+            ByteBuffer out = ByteBuffer.allocate(EntryLayout.HEADER_BYTES + length);
+            policy.writeLimitsTo(out.put((byte) EntryLayout.KIND_RETENTION).putInt(length).putLong(follows));
+            if (out.hasRemaining()) {
+                out.putLong(policy.droppedThrough());
+            }
             return Bytes.wrap(out.array());
         }
     }

@@ -3,6 +3,7 @@ package io.synod.learner.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.learner.output.LearnerSnapshot;
+import io.synod.protocol.Bytes;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.ClusterRetention;
 import io.synod.protocol.Levels;
@@ -14,6 +15,8 @@ import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
 class LogRetentionTests {
+
+    private static final int FORMED_AT = Long.BYTES + ClusterRetention.LIMITS_BYTES;
 
     private static final LogId LOG = new LogId(7);
     private static final ClusterRetention POLICY = ClusterRetention.NONE.order(new ChosenLimits(1, 2, 3));
@@ -41,13 +44,13 @@ class LogRetentionTests {
     /** Version 0.7.0 writes 1 until a log has streams, and applies its default limits unless it reads 2. */
     @Test
     void k2NoSnapshotMakesAnEarlierVersionApplyItsDefaultsToANewLog() {
-        ByteBuffer stored = ByteBuffer.allocate(LogRetention.BYTES).put(LogRetention.BYTES - 1, (byte) 1);
+        ByteBuffer stored = ByteBuffer.allocate(LogRetention.BYTES_MAX).put(FORMED_AT, (byte) 1);
         LogRetention read = LogRetention.read(stored);
         assertThat(read).isEqualTo(formedAt(Levels.RETENTION).retention());
 
         read.writeTo(stored.clear());
 
-        assertThat(stored.get(LogRetention.BYTES - 1)).isEqualTo((byte) 2);
+        assertThat(stored.get(FORMED_AT)).isEqualTo((byte) 2);
     }
 
     @Test
@@ -60,5 +63,16 @@ class LogRetentionTests {
         LearnerSnapshot shown = formedAt(Levels.RETENTION).snapshotForClients(LOG);
         assertThat(shown.state().intAt(0)).isEqualTo(6);
         assertThat(LogState.of(shown).nextLevel()).isEqualTo(Levels.BOUND);
+    }
+
+    @Test
+    void k15ADropPassesThroughTheLogAndASnapshot() {
+        Bytes batch = new LogEntry.RetentionChange(0, ClusterRetention.NONE.drop(41)).toBatch();
+        ByteBuffer stored = ByteBuffer.allocate(LogRetention.BYTES_MAX);
+
+        LogRetention.UPGRADED.after(50, batch).writeTo(stored);
+
+        assertThat(LogRetention.read(stored.flip()))
+                .isEqualTo(new LogRetention(true, 50, ClusterRetention.NONE.drop(41), true));
     }
 }

@@ -13,6 +13,7 @@ import static io.synod.node.http.Call.Content.json;
 import static io.synod.node.http.Parameter.In.BODY;
 import static io.synod.node.http.Parameter.In.QUERY;
 import static io.synod.node.http.Parameter.flag;
+import static io.synod.node.http.Parameter.number;
 import static io.synod.node.http.Parameter.text;
 import static io.synod.protocol.RoleType.LEARNER;
 
@@ -68,19 +69,23 @@ public final class RetentionApi {
             .at(LEARNER)
             .describedAs("From protocol level 5 on. Answered when this learner has delivered the change. A limit that"
                     + " the body leaves out stays as it is. A lower limit needs confirm, and drops the oldest values of"
-                    + " all streams at every learner. synod retention set uses this call.")
+                    + " all streams at every learner. With before in place of limits, every learner drops the log"
+                    + " before that instance, from protocol level 8 on. synod retention uses this call.")
             .curl("curl -H 'Content-Type: application/json' -d '{\"age\":\"unlimited\"}' {learner}/api/retention")
             .parameter(text(BODY, "age", AGE))
             .parameter(text(BODY, "bytes", BYTES))
             .parameter(text(BODY, "instances", INSTANCES))
-            .parameter(flag(BODY, "confirm", "Allows a limit to be lowered"))
+            .parameter(number(BODY, "before", "The first instance that stays. It is refused if an application's newest"
+                    + " checkpoint needs an earlier instance"))
+            .parameter(flag(BODY, "confirm", "Allows a limit to be lowered, or the log to be dropped"))
             .body(new Content(Call.JSON, null, "{'age':'30d','confirm':true}"))
             .answer(200, "The change is in the log", STATUS)
             .problem(400, "A limit is wrong, or none is given", WRONG_LIMIT, BAD_REQUEST)
             .problem(404, "Spring Boot's settings of management endpoints forbid a trim at this service; ask another",
                     FORBIDDEN_DETAIL, NOT_FOUND)
             .problem(409,
-                    "A limit would be lowered without confirm (conflict), or this learner has no disk (no-store)",
+                    "Values would be dropped without confirm, a checkpoint needs them, or the protocol level is too low"
+                            + " (conflict); or this learner has no disk (no-store)",
                     "that lowers age=unlimited. This learner would drop nothing now, and the oldest values of all"
                             + " streams later. Nothing is changed; \"confirm\":true makes the change.",
                     CONFLICT, NO_STORE)
@@ -100,13 +105,17 @@ public final class RetentionApi {
     private static void set(LearnerPart learner, Request request) throws IOException, InterruptedException {
         RetentionLimits limits = limits(request);
         request.requireOnlyDeclared();
-        if (limits.equals(RetentionLimits.NONE)) {
-            throw ProblemException.badRequest("the body names none of age, bytes and instances");
+        boolean drops = request.findBound("before") != null;
+        if (drops != limits.equals(RetentionLimits.NONE)) {
+            throw ProblemException.badRequest(drops ? "the body names both before and a limit; give only one of them"
+                    : "the body names none of age, bytes, instances and before");
         }
-        boolean mayLower = request.flag("confirm");
-        request.audit(limits + (mayLower ? " confirmed" : ""));
+        long before = request.number("before");
+        boolean isConfirmed = request.flag("confirm");
+        request.audit((drops ? "before=" + before : limits.toString()) + (isConfirmed ? " confirmed" : ""));
         new StreamChecks(learner).awaitPresent();
-        request.json(learner.retention().set(limits, mayLower));
+        request.json(drops ? learner.retention().dropBefore(before, isConfirmed)
+                : learner.retention().set(limits, isConfirmed));
     }
 
     private static RetentionLimits limits(Request request) throws IOException {

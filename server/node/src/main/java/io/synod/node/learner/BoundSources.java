@@ -11,6 +11,7 @@ import io.synod.node.policy.retention.KeptBeginning;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.runtime.thread.Scheduler;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +56,8 @@ final class BoundSources implements LogSources {
     }
 
     @Override
-    public @Nullable Checkpoint newestCheckpoint() {
-        return parts().checkpoints.newest("");
+    public List<Checkpoint> newestCheckpoints() {
+        return parts().checkpoints.newestOfEach();
     }
 
     @Override

@@ -38,10 +38,6 @@ public record LearnerHost(Loop loop, Supplier<Memberships> memberships, Supplier
         return memberships.get().newest();
     }
 
-    boolean hasRetentionInLog() {
-        return newest().level() >= Levels.RETENTION;
-    }
-
     /** Returns whether the learner may have joined a log that others have begun. */
     boolean isAdded(LearnerServiceSettings configuration) {
         return memberships.get().number() > 1 || configuration.continuation() != null;

@@ -7,6 +7,7 @@ import io.synod.learner.Learner;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.call.AgeKeeper;
 import io.synod.node.learner.call.Backups;
+import io.synod.node.learner.call.CheckpointCover;
 import io.synod.node.learner.call.KeyLookup;
 import io.synod.node.learner.call.LogSummaries;
 import io.synod.node.learner.call.ReadIndexes;
@@ -114,7 +115,8 @@ final class LearnerOnDisk implements LearnerMedium {
                 checkpoints, new StoreInspection(storage.retention(), checkpoints, core.maintenance(), holdings,
                         scrubber, fetcher, core.repairer(), scheduler),
                 scheduler);
-        this.retentionCalls = new RetentionCalls(retention, core.loop(), log, scheduler, host::hasRetentionInLog);
+        this.retentionCalls = new RetentionCalls(retention, core.loop(), log, scheduler, () -> host.newest().level(),
+                new CheckpointCover(log, checkpoints, core.peers()));
         this.ages = new AgeKeeper(retention, store, core.appends(), core::takeSnapshot, scheduler);
         this.diskWatch = watchDisk();
         attachStore();

@@ -52,7 +52,8 @@ public record ServedCalls(ReadIndexes readIndexes, Relays relays, KeyLookup keys
         LeaseCall leaseCall = new LeaseCall(peers);
         return new ServedCalls(reads, core.relays(), medium.openKeys(reads), consumers,
                 new ConsumerCalls(consumers, appends, renewals, reads, scheduler), renewals, leaseCall,
-                new LeaseSender(leaseCall), messages, new LogSummaries(consumers, messages, store, medium::shownLimits),
+                new LeaseSender(leaseCall), messages,
+                new LogSummaries(consumers, messages, store, medium.checkpoints(), medium::shownLimits),
                 new Trims(loop, role, scheduler, () -> host.newest().layout().learners(), settings.excludeAfter()),
                 new ErasureCalls(role, loop, settings.reliesOnOtherDisks() ? new DurablePeers(peers) : null, scheduler),
                 new MarkKeeper(log, appends, scheduler), new CheckpointCalls(log, store, medium.checkpoints()),

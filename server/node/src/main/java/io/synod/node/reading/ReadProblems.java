@@ -18,8 +18,11 @@ public final class ReadProblems {
 
     public static ProblemException gone(PositionGoneException gone) {
         Long checkpoint = gone.checkpoint();
+        Long named = gone.namedCheckpoint();
         ProblemException problem = ProblemException.gone(gone.getMessage()
-                + (checkpoint == null ? "; there is no checkpoint" : "; the newest checkpoint is at " + checkpoint))
+                + (checkpoint == null && named == null ? "; there is no checkpoint" : "")
+                + (checkpoint == null ? "" : "; the newest checkpoint is at " + checkpoint)
+                + (named == null ? "" : "; the newest checkpoint with a name is at " + named))
                 .with("firstInstance", gone.firstInstance()).with("checkpoint", checkpoint);
         return gone.isElsewhere() ? problem.elsewhere() : problem;
     }

@@ -150,7 +150,7 @@ class AcceptorPartTests {
         assertThat(AcceptorPart.settings(description))
                 .isEqualTo(AcceptorSettings.of(0, description.layout(), description.quorums())
                         .withStored(5_000, 3 << 20).withClientsMax(7).withTiming(20_000_000, 4_000_000_000L)
-                        .withTrimQuorum(1, 1).withDatagramBytesMax(1_472).withFormingLevel(7));
+                        .withTrimQuorum(1, 1).withDatagramBytesMax(1_472).withFormingLevel(8));
     }
 
     @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.synod.simulation.learner;
 
 import io.synod.cluster.RetentionLimits;
+import io.synod.node.learner.call.RetentionCalls;
 import io.synod.node.policy.retention.LearnerRetention;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.ChosenLimits;
@@ -27,6 +28,9 @@ public final class RetentionCheck implements ClusterListener {
     /** In this share of its restarts a learner gets a configuration with a lower limit. */
     private static final double ROLLBACK_SHARE = 0.5;
 
+    /** In this share of the orders, the operator drops the beginning of the log instead of setting a limit. */
+    private static final double DROP_SHARE = 0.4;
+
     private static final long ORDER_NANOS_MEAN = 8_000_000_000L;
 
     private final Retention drawn;
@@ -42,6 +46,9 @@ public final class RetentionCheck implements ClusterListener {
     private final Checks checks;
 
     private long lowestOrdered = Long.MAX_VALUE;
+    /** The highest instance before which the operator has tried to drop the log (rule K15). */
+    private long droppedBefore;
+    private int orders;
 
     public RetentionCheck(Options options, Phase busy, LearnerHttp http, SeededRandom random,
             ClusterChecker checker, Checks checks) {
@@ -89,12 +96,17 @@ public final class RetentionCheck implements ClusterListener {
         }
         HostedLearner service = random.oneOf(running);
         long instances = random.logBetween(drawn.instancesMax() / 2, 4 * drawn.instancesMax());
-        lowestOrdered = Math.min(lowestOrdered, instances);
+        long before = random.fork("drops " + ++orders).chance(DROP_SHARE)
+                ? random.between(1, service.part().log().last() + 1) : 0;
+        lowestOrdered = before > 0 ? lowestOrdered : Math.min(lowestOrdered, instances);
+        droppedBefore = Math.max(droppedBefore, before);
         var _ = service.scheduler().start("operator", () -> {
             try {
-                var _ = service.part().retention().set(new RetentionLimits(null, null, instances), true);
+                RetentionCalls calls = service.part().retention();
+                var _ = before > 0 ? calls.dropBefore(before, true)
+                        : calls.set(new RetentionLimits(null, null, instances), true);
             } catch (ProblemException | InterruptedException _) {
-                // The log is below level 5, nothing is decided now, or the learner stops.
+                // The log's level is too low, a checkpoint needs the log, nothing is decided, or the learner stops.
             }
         });
     }
@@ -105,7 +117,7 @@ public final class RetentionCheck implements ClusterListener {
      * @param last the last instance that the learner has delivered
      */
     void cut(Host host, long before, long first, long last) {
-        if (!acts) {
+        if (!acts || first <= droppedBefore) {
             return;
         }
         long had = last + 1 - before;

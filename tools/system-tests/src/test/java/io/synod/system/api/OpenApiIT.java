@@ -293,6 +293,8 @@ class OpenApiIT {
         call(409, "POST /api/retention", "{\"age\":\"6d\"}");
         assertThat(call(200, "POST /api/retention", lower).path("limits").asString())
                 .isEqualTo("age=6d,bytes=3GB,instances=unlimited");
+        assertThat(call(200, "POST /api/retention", "{\"before\":2,\"confirm\":true}").path("droppedBefore").asLong())
+                .isEqualTo(2);
     }
 
     private void erasures() {

@@ -8,12 +8,14 @@ import io.synod.node.policy.retention.Aging;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.AtomicAppend;
+import io.synod.retention.Retention;
 import io.synod.runtime.thread.PeriodicTask;
 import io.synod.runtime.thread.Scheduler;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
-/** Runs the {@link Aging} of a learner with a disk (rule K14). Thread-safe. */
+/** Runs the {@link Aging} of a learner with a disk (rules K14 and K15). Thread-safe. */
 public final class AgeKeeper {
 
     private static final Logger logger = Logger.of(AgeKeeper.class);
@@ -50,9 +52,11 @@ public final class AgeKeeper {
     }
 
     private void step() {
-        long ageMillisMax = retention.knowsLimits() ? retention.view().limits().ageMillisMax() : Long.MAX_VALUE;
+        Retention limits = retention.knowsLimits() ? retention.view().limits() : Retention.ALL;
         try {
-            for (Aging.Step step : aging.steps(ageMillisMax, scheduler.nanoTime(), this::times)) {
+            Set<Aging.Step> steps = aging.steps(limits.ageMillisMax(), scheduler.nanoTime(), this::times);
+            steps.addAll(Aging.stepsToDrop(limits.droppedThrough(), store.first(), base()));
+            for (Aging.Step step : steps) {
                 switch (step) {
                     case SNAPSHOT -> takeSnapshot.run();
                     case TIMESTAMP -> {
@@ -68,10 +72,13 @@ public final class AgeKeeper {
         }
     }
 
-    private Aging.Times times() {
+    private long base() {
         List<Long> snapshots = store.snapshots();
-        long base = snapshots.isEmpty() ? 0 : snapshots.getLast();
-        return new Aging.Times(firstTimeFrom(store.first()), firstTimeFrom(base + 1),
+        return snapshots.isEmpty() ? 0 : snapshots.getLast();
+    }
+
+    private Aging.Times times() {
+        return new Aging.Times(firstTimeFrom(store.first()), firstTimeFrom(base() + 1),
                 store.clock().logMillis(), store.clock().presentMillis());
     }
 

@@ -1,10 +1,12 @@
 package io.synod.node.learner.call;
 
+import io.synod.answer.CheckpointRisk;
 import io.synod.answer.ConsumerFailure;
 import io.synod.answer.ConsumerList;
 import io.synod.answer.ConsumerOwnership;
 import io.synod.answer.ConsumerStatus;
 import io.synod.answer.ProblemType;
+import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.Learner;
 import io.synod.learner.session.ConsumerState;
 import io.synod.learner.session.StreamTable;
@@ -148,7 +150,31 @@ public record Consumers(Learner learner, Loop loop, DeliveredLog log, StreamInde
         long instances = Math.max(0, log.last() + 1 - position.instance());
         StreamIndex.Distance distance =
                 retained ? index.distanceToEnd(position) : null;
-        long millis = retained ? LogSearch.millisFrom(log, position.instance()) : 0;
+        return new ConsumerStatus(consumer.name(), position.toString(), movedAt,
+                instances, distance == null ? null : distance.values(), retained,
+                retained ? retentionUsed(position, distance) : 1,
+                owner == null ? null : owner.name(), consumer.epoch() == 0 ? null : consumer.epoch(),
+                failureOf(consumer), consumer.parked().isEmpty() ? null : consumer.parked().size(), stateOf(seen));
+    }
+
+    /**
+     * Returns how near retention is to the log after a checkpoint, which an application needs as a consumer does.
+     *
+     * @param bytes how many bytes the log has after the checkpoint. The index is not asked, since that would have it
+     *     built for an application without streams
+     */
+    CheckpointRisk riskOf(Checkpoint checkpoint, long bytes) {
+        LogPosition position = LogPosition.atStartOf(checkpoint.instance() + 1);
+        boolean retained = position.instance() >= log.cluster().first();
+        double ofBytes = Math.min(1, (double) bytes / retention.get().bytesMax());
+        return new CheckpointRisk(checkpoint.name(), checkpoint.instance(), retained,
+                retained ? Math.max(ofBytes, retentionUsed(position, null)) : 1);
+    }
+
+    /** @param distance null if it is not known */
+    private double retentionUsed(LogPosition position, StreamIndex.@Nullable Distance distance) {
+        long instances = Math.max(0, log.last() + 1 - position.instance());
+        long millis = LogSearch.millisFrom(log, position.instance());
         Retention limits = retention.get();
         // The limits of a learner that holds less than the cluster say nothing about a position that it lacks.
         double used = position.instance() < log.first() ? 0 : Math.max((double) instances / limits.instancesMax(),
@@ -156,10 +182,7 @@ public record Consumers(Learner learner, Loop loop, DeliveredLog log, StreamInde
         if (millis != 0 && millis != Long.MAX_VALUE && (distance == null || distance.values() > 0)) {
             used = Math.max(used, (double) (log.clock().presentMillis() - millis) / limits.ageMillisMax());
         }
-        return new ConsumerStatus(consumer.name(), position.toString(), movedAt,
-                instances, distance == null ? null : distance.values(), retained, retained ? Math.min(1, used) : 1,
-                owner == null ? null : owner.name(), consumer.epoch() == 0 ? null : consumer.epoch(),
-                failureOf(consumer), consumer.parked().isEmpty() ? null : consumer.parked().size(), stateOf(seen));
+        return Math.min(1, used);
     }
 
     private static ConsumerStatus.State stateOf(ConsumerCall.Seen seen) {

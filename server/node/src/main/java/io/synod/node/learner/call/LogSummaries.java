@@ -1,18 +1,22 @@
 package io.synod.node.learner.call;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.synod.answer.CheckpointRisk;
 import io.synod.answer.ConsumerStatus;
 import io.synod.answer.LogSummary;
 import io.synod.cluster.RetentionLimits;
 import io.synod.health.ConsumerHealth;
 import io.synod.learner.state.LogState;
 import io.synod.logging.Logger;
+import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSearch;
 import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.learner.storage.LearnerStore;
+import io.synod.node.policy.retention.LogExtent;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.ChosenLimits.Kind;
+import io.synod.protocol.entry.ObjectLayout;
 import io.synod.retention.Retention;
 import io.synod.runtime.storage.StorageState;
 import io.synod.runtime.thread.ScheduledThread;
@@ -43,7 +47,7 @@ public final class LogSummaries {
 
     /** The components of a {@link LogSummary} that describe retention. */
     public record Limits(@Nullable Long bytesMax, @Nullable Long instancesMax, @Nullable Long ageMillisMax,
-            @Nullable Long keptBytes, @Nullable String policy, @Nullable String overruled) {
+            @Nullable LogExtent extent, @Nullable String policy, @Nullable String overruled) {
 
         public static Limits inMemory(Retention memory) {
             return new Limits(limit(memory.bytesMax()), limit(memory.instancesMax()), limit(memory.ageMillisMax()),
@@ -56,7 +60,7 @@ public final class LogSummaries {
             ChosenLimits chosen = view.log().policy().limits();
             return new Limits(limit(limits.bytesMax(), chosen, Kind.BYTES),
                     limit(limits.instancesMax(), chosen, Kind.INSTANCES),
-                    limit(limits.ageMillisMax(), chosen, Kind.AGE), retention.extent().keptBytes(),
+                    limit(limits.ageMillisMax(), chosen, Kind.AGE), retention.extent(),
                     view.log().isInLog() ? text(view.cluster().toLimits()) : null, text(view.overruled()));
         }
 
@@ -77,13 +81,16 @@ public final class LogSummaries {
     private final Consumers consumers;
     private final FailureMessages messages;
     private final LearnerStore store;
+    private final Checkpoints checkpoints;
     private final Supplier<Limits> limits;
     private volatile @Nullable Recent recent;
     private volatile long dueNanos = System.nanoTime();
     @GuardedBy("this")
     private @Nullable ScheduledThread counting;
 
-    public LogSummaries(Consumers consumers, FailureMessages messages, LearnerStore store, Supplier<Limits> limits) {
+    public LogSummaries(Consumers consumers, FailureMessages messages, LearnerStore store, Checkpoints checkpoints,
+            Supplier<Limits> limits) {
+        this.checkpoints = checkpoints;
         this.messages = messages;
         this.limits = limits;
         this.consumers = consumers;
@@ -111,6 +118,13 @@ public final class LogSummaries {
         return counting;
     }
 
+    /** Retention reaches the oldest of the applications' newest checkpoints first. */
+    private @Nullable CheckpointRisk checkpointAtRisk(@Nullable LogExtent extent) {
+        return extent == null ? null
+                : checkpoints.newestOfEach().stream().filter(one -> !ObjectLayout.isCheckpointOfObject(one.name()))
+                        .findFirst().map(one -> consumers.riskOf(one, extent.bytesAfter(one.instance()))).orElse(null);
+    }
+
     private void count() {
         DeliveredLog log = consumers.log();
         long startNanos = System.nanoTime();
@@ -126,8 +140,10 @@ public final class LogSummaries {
                     millis == 0 || millis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(millis).toString(),
                     disk.directory() == null ? null : disk.usedBytes(),
                     disk.directory() == null ? null : disk.freeBytes(), kept.bytesMax, kept.instancesMax,
-                    kept.ageMillisMax, kept.keptBytes, kept.policy, kept.overruled,
-                    all.size(), all.stream().sorted(urgency.reversed()).limit(CONSUMERS_SHOWN).toList()), all,
+                    kept.ageMillisMax, kept.extent == null ? null : kept.extent.keptBytes(), kept.policy,
+                    kept.overruled,
+                    all.size(), all.stream().sorted(urgency.reversed()).limit(CONSUMERS_SHOWN).toList(),
+                    checkpointAtRisk(kept.extent)), all,
                     consumers.ask(LogState::objectCount));
         } catch (InterruptedException | RuntimeException e) {
             // The learner's own health says what has failed.

@@ -345,7 +345,7 @@ public final class DeliveredLog {
             throw ProblemException.unavailable("instance " + instance + " cannot be read, since the node has ended");
         }
         if (delivered == null) {
-            throw new PositionGoneException(LogPosition.atStartOf(instance), first(), sources.newestCheckpoint(),
+            throw new PositionGoneException(LogPosition.atStartOf(instance), first(), sources.newestCheckpoints(),
                     cluster.first() <= instance);
         }
         return delivered;

@@ -6,7 +6,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.runtime.thread.Scheduler;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
  * Answers what a read of the {@link DeliveredLog} needs from the rest of the learner. The parts that answer are built
@@ -31,9 +31,9 @@ public interface LogSources {
         return Scheduler.SYSTEM;
     }
 
-    /** Returns the checkpoint that is named to a reader whose position is gone. */
-    default @Nullable Checkpoint newestCheckpoint() {
-        return null;
+    /** Returns the newest checkpoint of each name, for a reader whose position is gone. */
+    default List<Checkpoint> newestCheckpoints() {
+        return List.of();
     }
 
     /** Returns the result of {@link KeptBeginning#of}. */

@@ -101,12 +101,17 @@ record CommitGroup(List<LogChange> changes, long handedBytes, boolean leavesCut)
 
     private static long wantedCut(RetainedLog range, long logMillis, LongFunction<@Nullable Delivered> reader,
             List<LogChange> changes) {
-        long wanted = range.wantedCut(logMillis, instance -> Timestamps.bounding(instance, range.last(), reader));
-        Map.Entry<Long, Mark> overdue = wanted >= range.first() ? null : range.markOverdue(logMillis, instance -> {
+        LongFunction<RetainedLog.@Nullable Dated> dated = instance -> {
             Delivered stored = reader.apply(instance);
             return stored == null ? null
                     : new RetainedLog.Dated(LogEntry.Timestamp.of(stored.batch()), LogRecords.length(stored));
-        });
+        };
+        Map.Entry<Long, Mark> dropped = range.markDropped(dated);
+        if (dropped != null) {
+            changes.add(new LogChange.Marked(dropped.getKey(), dropped.getValue()));
+        }
+        long wanted = range.wantedCut(logMillis, instance -> Timestamps.bounding(instance, range.last(), reader));
+        Map.Entry<Long, Mark> overdue = wanted >= range.first() ? null : range.markOverdue(logMillis, dated);
         if (overdue == null) {
             return wanted;
         }

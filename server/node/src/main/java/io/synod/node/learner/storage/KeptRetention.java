@@ -10,6 +10,7 @@ import io.synod.node.policy.retention.LearnerRetention;
 import io.synod.node.policy.retention.LogExtent;
 import io.synod.node.policy.retention.RetentionNote;
 import io.synod.protocol.ChosenLimits;
+import io.synod.protocol.ClusterRetention;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Holding;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,13 +189,14 @@ public final class KeptRetention {
      * @param revision the revision of the policy that the operator's change was checked against
      * @param isDecided gets true when the change is delivered, and false if another change has come first
      */
-    public synchronized void order(ChosenLimits limits, long revision, CompletableFuture<Boolean> isDecided) {
+    public synchronized void order(UnaryOperator<ClusterRetention> amendment, long revision,
+            CompletableFuture<Boolean> isDecided) {
         onDelivered();
         if (revision != view.log.revision()) {
             isDecided.complete(false);
             return;
         }
-        order = new Order(machine.order(limits), isDecided);
+        order = new Order(machine.order(amendment), isDecided);
         request();
     }
 

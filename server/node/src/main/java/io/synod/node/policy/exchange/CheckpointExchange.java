@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which checkpoints a learner takes from the other learners, its <i>peers</i> (rule O2). The learner asks each
  * peer for a list at intervals, and takes the newest snapshot and the newest list of skipped commands of each
- * replicated object. A deletion is a snapshot too, so it spreads in the same way. A copy of an application's
- * checkpoint follows the newest checkpoint of its name (rule O6).
+ * replicated object. A deletion is a snapshot too, so it spreads in the same way. It also takes the newest checkpoint
+ * of each application (rule O6).
  *
  * <p>The learner is <i>unsettled</i> after its start, after a change of members, and after it has skipped part of the
- * log. It then also takes the checkpoints of applications that it lacks. It is settled again when it has what the
+ * log. It then also waits for the checkpoints of applications that it lacks. It is settled again when it has what the
  * peers have listed since then, and only then does it vouch for the change of members (rule M22).
  *
  * <p>The caller reports what has happened, and then calls {@link #step}. It also calls {@code step} a few times a
@@ -130,7 +130,7 @@ public final class CheckpointExchange {
         peers.forEach(peer -> ask(peer, nowNanos));
         Map<String, Choice> wanted = choose(nowNanos);
         fetch(wanted, nowNanos);
-        // Nothing waits for a copy to follow its original, since an application may store checkpoints without end.
+        // Nothing waits for a later checkpoint of an application, since it may store checkpoints without end.
         wanted.values().removeIf(choice -> !isLacked(choice.offer));
         demands.removeIf(demand -> answer(demand, wanted, nowNanos));
         if (settling != 0 && own.log().isKnown() && wanted.isEmpty()
@@ -161,7 +161,7 @@ public final class CheckpointExchange {
         Map<String, Choice> wanted = new LinkedHashMap<>();
         for (ExchangePeer peer : peers) {
             for (Offer offer : peer.offers()) {
-                if ((isLacked(offer) || own.hasCopyBefore(offer)) && peer.gives(offer, nowNanos)) {
+                if ((isLacked(offer) || own.isOutdatedBy(offer)) && peer.gives(offer, nowNanos)) {
                     wanted.merge(offer.name(), new Choice(peer, offer),
                             (one, other) -> other.offer.instance() > one.offer.instance() ? other : one);
                 }
@@ -178,7 +178,7 @@ public final class CheckpointExchange {
         if (ObjectLayout.isCheckpointOfObject(name)) {
             return offer.instance() > own.instanceOf(name) || !own.hasUsable(name);
         }
-        // An application chooses the learners for its checkpoints, so it alone displaces one that it has stored.
+        // An earlier checkpoint of an application serves too, so only a learner that has none waits for this one.
         return !own.hasUsable(name) && own.follows(offer.instance())
                 && (settling != 0 || demands.stream().anyMatch(demand -> demand.names.contains(name)));
     }
@@ -202,7 +202,7 @@ public final class CheckpointExchange {
             if (choice.peer.fetching() == null && underWay.add(offer.name())) {
                 choice.peer.beginFetch(offer);
                 effects.add(new ExchangeEffect.Fetch(choice.peer.address(), offer,
-                        !own.hasCopyBefore(offer) && !own.isRepairedBy(offer)
+                        !own.isOutdatedBy(offer) && !own.isRepairedBy(offer)
                                 && offer.instance() <= own.instanceOf(offer.name())));
             }
         }

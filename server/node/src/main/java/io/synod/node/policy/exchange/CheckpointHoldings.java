@@ -18,12 +18,18 @@ import java.util.Map;
 public record CheckpointHoldings(LogId log, int membership, long first, Map<String, Long> newest,
         Map<String, Long> copies, List<String> lost) {
 
-    /** Returns whether the learner has a copy that an offer supersedes, by its instance or else by its time. */
-    boolean hasCopyBefore(CheckpointExchange.Offer offer) {
+    /**
+     * Returns whether an application's checkpoint is later than what the learner has of its name (rule O6). At the same
+     * instance, the time decides, and only a copy gives way.
+     */
+    boolean isOutdatedBy(CheckpointExchange.Offer offer) {
         Long timeMillis = copies.get(offer.name());
         long instance = instanceOf(offer.name());
-        return timeMillis != null
-                && (instance < offer.instance() || (instance == offer.instance() && timeMillis < offer.timeMillis()));
+        if (timeMillis == null) {
+            return !ObjectLayout.isCheckpointOfObject(offer.name()) && instance < offer.instance()
+                    && follows(offer.instance());
+        }
+        return instance < offer.instance() || (instance == offer.instance() && timeMillis < offer.timeMillis());
     }
 
     /** Returns the instance of the newest checkpoint of a name; 0 if there is none. */

@@ -76,6 +76,17 @@ public final class Aging {
         return steps;
     }
 
+    /**
+     * Returns what the learner must do so that it drops what an operator has dropped (rule K15).
+     *
+     * @param first the first instance in the store
+     * @param base the instance of the store's newest snapshot; 0 if there is none
+     */
+    public static Set<Step> stepsToDrop(long droppedThrough, long first, long base) {
+        return droppedThrough < first ? EnumSet.noneOf(Step.class)
+                : EnumSet.of(droppedThrough > base ? Step.SNAPSHOT : Step.CUT);
+    }
+
     private static long millisSince(long nanos, long nowNanos) {
         return TimeUnit.NANOSECONDS.toMillis(nowNanos - nanos);
     }

@@ -8,6 +8,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Holding;
 import io.synod.retention.Retention;
 import io.synod.role.Deterministic;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,7 +190,8 @@ public final class LearnerRetention {
             return null;
         }
         ClusterRetention next =
-                new ClusterRetention(ChosenLimits.of(this::claimed), raising.or(log.policy().ordered()));
+                new ClusterRetention(ChosenLimits.of(this::claimed), raising.or(log.policy().ordered()),
+                        droppedThrough());
         return next.equals(log.policy()) ? null : new LogEntry.RetentionChange(log.revision(), next);
     }
 
@@ -206,15 +208,19 @@ public final class LearnerRetention {
                 : stated.get(kind);
     }
 
-    /** Returns the change by which an operator sets some limits. It includes what the learner asks for by itself. */
-    public LogEntry.RetentionChange order(ChosenLimits limits) {
+    /** Returns the change by which an operator amends the policy. It includes what the learner asks for by itself. */
+    public LogEntry.RetentionChange order(UnaryOperator<ClusterRetention> amendment) {
         LogEntry.RetentionChange own = wanted();
-        return new LogEntry.RetentionChange(log.revision(), (own == null ? log.policy() : own.policy()).order(limits));
+        return new LogEntry.RetentionChange(log.revision(), amendment.apply(own == null ? log.policy() : own.policy()));
     }
 
     /** Returns the limits of the cluster's policy. */
     public Retention ofCluster() {
-        return Retention.of(ChosenLimits.of(kind -> valueOf(policy(), kind)));
+        return Retention.of(ChosenLimits.of(kind -> valueOf(policy(), kind))).drop(droppedThrough());
+    }
+
+    private long droppedThrough() {
+        return log.policy().droppedThrough();
     }
 
     /** Returns whether the learner has delivered all that was decided when it started. */
@@ -229,7 +235,7 @@ public final class LearnerRetention {
 
     /** Returns the limits that the learner runs with. */
     public Retention limits() {
-        return withinDisk(kept());
+        return withinDisk(kept()).drop(droppedThrough());
     }
 
     /**
@@ -261,13 +267,13 @@ public final class LearnerRetention {
             long stated = ahead.policy().get(kind);
             boolean mayBeDefault = stated == ChosenLimits.FORMER_DEFAULTS.get(kind) && stated != kept.get(kind);
             return isSettled && mayBeDefault ? Long.MAX_VALUE : Math.max(stated, kept.get(kind));
-        })));
+        }))).drop(ahead.policy().droppedThrough());
     }
 
     /** Returns limits as they would apply at this learner. */
     public Retention withinDisk(Retention limits) {
         return new Retention(limits.instancesMax(), Math.min(limits.bytesMax(), settings.localBytesMax()),
-                limits.ageMillisMax());
+                limits.ageMillisMax(), limits.droppedThrough());
     }
 
     /** Returns the configured limits that do not apply. */

@@ -6,6 +6,7 @@ import io.synod.retention.Holding;
 import io.synod.retention.Retention;
 import io.synod.retention.Retention.Mark;
 import io.synod.role.Deterministic;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 
@@ -48,6 +49,19 @@ public record LogExtent(NavigableMap<Long, Mark> marks, long last, long bytes, l
     /** A distance may be unlimited, and the sum must not overflow. */
     private static long twice(long distance) {
         return 2 * Math.min(distance, Long.MAX_VALUE / 4);
+    }
+
+    /** Returns about how many bytes the log has after an instance, as if the instances between marks had one size. */
+    public long bytesAfter(long instance) {
+        Map.Entry<Long, Mark> before = marks.floorEntry(instance);
+        if (before == null || instance >= last) {
+            return 0;
+        }
+        Map.Entry<Long, Mark> after = marks.higherEntry(instance);
+        long end = after == null ? last : after.getKey();
+        long endBytes = after == null ? bytes : after.getValue().bytes();
+        double share = (double) (end - instance) / (end - before.getKey());
+        return bytes - endBytes + Math.round(share * (endBytes - before.getValue().bytes()));
     }
 
     /** Returns the bytes that count toward the limit of bytes. */

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -251,6 +252,27 @@ public final class RetainedLog {
             marks.put(found.getKey(), found.getValue());
         }
         return found;
+    }
+
+    /**
+     * Adds a mark where an operator has dropped the log, once a snapshot lets the log be cut there (rule K15).
+     *
+     * @param reader gives a kept instance, or null if it cannot be read
+     * @return the new mark with its instance; null for none
+     */
+    public Map.@Nullable Entry<Long, Mark> markDropped(LongFunction<@Nullable Dated> reader) {
+        long through = retention.droppedThrough();
+        Map.Entry<Long, Mark> before = marks.floorEntry(through);
+        Map.Entry<Long, Mark> after = marks.higherEntry(through);
+        if (before == null || after == null || before.getKey() == through || through > base()) {
+            return null;
+        }
+        long passedBytes = LongStream.rangeClosed(before.getKey() + 1, through).mapToObj(reader)
+                .mapToLong(dated -> dated == null ? 0 : dated.recordBytes).sum();
+        Mark placed = new Mark(after.getValue().timeMillis(), before.getValue().bytes() + passedBytes);
+        shown = null;
+        marks.put(through, placed);
+        return Map.entry(through, placed);
     }
 
     /**

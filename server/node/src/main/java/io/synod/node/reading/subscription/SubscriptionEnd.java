@@ -82,7 +82,9 @@ public record SubscriptionEnd(Kind kind, String reason) {
     /** What stood at the position is gone: the client is told where it may begin instead. */
     static SubscriptionEnd gone(PositionGoneException e) {
         Long checkpoint = e.checkpoint();
+        Long named = e.namedCheckpoint();
+        String without = named == null ? "; no checkpoint" : "; a named checkpoint at " + named;
         return Kind.GONE.end("first retained instance is " + e.firstInstance()
-                + (checkpoint == null ? "; no checkpoint" : "; checkpoint at " + checkpoint));
+                + (checkpoint == null ? without : "; checkpoint at " + checkpoint));
     }
 }

@@ -3,6 +3,7 @@ package io.synod.node.learner.call;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
@@ -16,6 +17,7 @@ import io.synod.node.learner.storage.KeptRetention;
 import io.synod.node.policy.retention.LogExtent;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.ClusterRetention;
+import io.synod.protocol.Levels;
 import io.synod.retention.Retention;
 import io.synod.runtime.LoopTask;
 import io.synod.runtime.loop.Loop;
@@ -45,7 +47,7 @@ class RetentionCallsTests {
             call.<LoopTask>getArgument(0).run(0, mock());
             return true;
         });
-        calls = new RetentionCalls(kept, loop, Logs.inMemory(2, 1), Scheduler.SYSTEM, () -> true);
+        calls = new RetentionCalls(kept, loop, Logs.inMemory(2, 1), Scheduler.SYSTEM, () -> Levels.DROPPING, mock());
     }
 
     private static KeptRetention.View view(long revision, long ofCluster, long own) {
@@ -63,7 +65,8 @@ class RetentionCallsTests {
         assertThatThrownBy(() -> calls.set(LIMITS, false)).hasMessageContaining("that lowers");
         var _ = calls.set(LIMITS, true);
 
-        verify(kept).order(eq(LIMITS.toChosen()), eq(1L), any());
-        verify(kept).order(eq(LIMITS.toChosen()), eq(2L), any());
+        ClusterRetention ordered = ClusterRetention.NONE.order(LIMITS.toChosen());
+        verify(kept).order(argThat(change -> change.apply(ClusterRetention.NONE).equals(ordered)), eq(1L), any());
+        verify(kept).order(argThat(change -> change.apply(ClusterRetention.NONE).equals(ordered)), eq(2L), any());
     }
 }

@@ -89,6 +89,7 @@ class CheckpointExchangeTests {
             lists("b");
         }
         asksBoth(ExchangePeer.INTERVAL_NANOS_MAX);
+        newest.put("books", 30L);
         lists("a", new Offer(30, "books", 0));
         lists("b");
 
@@ -126,17 +127,16 @@ class CheckpointExchangeTests {
     }
 
     @Test
-    void anApplicationsCheckpointIsTakenOnlyByAnUnsettledLearnerThatLacksIt() {
+    void o6AnApplicationsCheckpointIsTakenIfItIsLaterAndTheLogAfterItIsRetained() {
         newest.put("own", 10L);
+        newest.put("same", 20L);
+        first = 8;
         settle();
-        Offer[] offers = {new Offer(20, "own", 0), new Offer(30, "books", 0)};
         asksBoth(INTERVAL_NANOS);
-        lists("a", offers);
-        lists("b");
-        assertThat(after(0)).isEmpty();
+        lists("a", new Offer(6, "stranded", 0), new Offer(20, "same", 9), new Offer(20, "own", 0));
+        lists("b", new Offer(30, "books", 0));
 
-        exchange.unsettle();
-        assertThat(after(0)).containsExactly(new Ask("a"), new Ask("b"), copy("a", 30, "books"));
+        assertThat(after(0)).containsExactly(copy("a", 20, "own"), copy("b", 30, "books"));
     }
 
     @Test
