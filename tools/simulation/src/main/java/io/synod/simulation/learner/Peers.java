@@ -42,6 +42,7 @@ final class Peers implements ServiceCalls.Connector {
 
     private static final String HOST = "learner-";
     private static final String CATCH_UP_THREAD = "paxos-catch-up";
+    private static final String DOWNLOAD_THREAD = "paxos-download";
     /** The protocol lets a learner go on without a peer that is silent for this long. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int INSTANCES_AN_ANSWER_MAX = 2_000;
@@ -151,7 +152,8 @@ final class Peers implements ServiceCalls.Connector {
             failed.add(peer);
         }
         return switch (carried) {
-            case Answer.Ok<PeerAnswer>(PeerAnswer answer) -> disturbed(peer, catchesUp ? spoiled(answer) : answer);
+            case Answer.Ok<PeerAnswer>(PeerAnswer answer) ->
+                    disturbed(peer, caller.name().equals(DOWNLOAD_THREAD) ? spoiled(answer) : answer);
             case Answer.Failed<PeerAnswer>(Refusal.Reason reason, String detail) ->
                     throw reason == Refusal.Reason.SILENT ? new SocketTimeoutException(detail)
                             : new ConnectException(detail);
