@@ -1,5 +1,6 @@
 package io.synod.read;
 
+import io.synod.protocol.LogPosition;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,12 @@ public record ReadEnd(long instance, long millis) {
 
     public boolean isTime() {
         return millis != Long.MAX_VALUE;
+    }
+
+    /** Returns whether a read that begins somewhere would end before that. */
+    public boolean isBefore(@Nullable ReadStart start) {
+        return start instanceof ReadStart.Since(long since) && since > millis
+                || start instanceof ReadStart.At(LogPosition position) && position.instance() > instance;
     }
 
     /** @param ofInstance the instance's time in milliseconds since 1970; 0 if it has none */

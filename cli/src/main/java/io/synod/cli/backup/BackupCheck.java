@@ -34,6 +34,7 @@ public final class BackupCheck {
 
     private static final String READER = "io.synod.node.learner.storage.CopyCheck";
     private static final int DAMAGED = 3;
+    private static final int OUT_OF_REACH = 4;
     private static final Pattern HELD = Pattern.compile("^(\\w+) (\\d+) (\\d+) ?([\\d,-]*)$", Pattern.MULTILINE);
     private static final Pattern LEVEL = Pattern.compile("^level (\\d+) (true|false)$", Pattern.MULTILINE);
     private static final int FAULTS_NAMED_MAX = 5;
@@ -134,6 +135,9 @@ public final class BackupCheck {
         Matcher line = expected.matcher(said);
         if (status == DAMAGED) {
             throw damaged(called, said);
+        }
+        if (status == OUT_OF_REACH) {
+            throw new CommandFailure(ExitStatus.USAGE, "from " + called + ", " + said);
         }
         if (status != 0 || !line.find()) {
             throw new CommandFailure(ExitStatus.FAILED,

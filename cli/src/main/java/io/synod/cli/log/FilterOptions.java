@@ -4,6 +4,7 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.read.HeaderFilter;
 import io.synod.read.ReadEnd;
+import io.synod.read.ReadStart;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +23,18 @@ public final class FilterOptions {
                     + "texts for that name.")
     private List<String> headers = new ArrayList<>();
 
-    /** @throws CommandFailure if an option is wrong */
-    public ValueFilter filter() {
+    /**
+     * @param from the value of {@code --from}; null for none
+     * @throws CommandFailure if an option is wrong
+     */
+    public ValueFilter filter(@Nullable String from) {
         ReadEnd end = to == null ? ReadEnd.NONE : ReadEnd.parse(to);
         if (end == null) {
             throw new CommandFailure(ExitStatus.USAGE,
                     "--to is '" + ControlCharacters.escape(String.valueOf(to)) + "'; must be " + ReadEnd.ALLOWED);
+        }
+        if (from != null && end.isBefore(ReadStart.parse(from))) {
+            throw new CommandFailure(ExitStatus.USAGE, "--to is before --from");
         }
         return new ValueFilter(end, StreamClient.withinLimits(() -> HeaderFilter.of(headers)));
     }

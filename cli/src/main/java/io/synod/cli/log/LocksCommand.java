@@ -15,7 +15,11 @@ import io.synod.lock.LockStatus;
 import io.synod.lock.Locks;
 import java.lang.reflect.Constructor;
 import java.util.List;
+import java.util.Objects;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -27,6 +31,9 @@ import picocli.CommandLine.Parameters;
 })
 public final class LocksCommand extends Subcommand {
 
+    /** The command reports a stopped copy in its own words. The field keeps the logger, and so its level, alive. */
+    private static final Logger COPY_LOG = Logger.getLogger("io.synod.internal.replicate");
+
     @Mixin
     private AccessOption cluster = new AccessOption();
 
@@ -35,13 +42,19 @@ public final class LocksCommand extends Subcommand {
 
     @Override
     protected void execute() throws InterruptedException {
+        COPY_LOG.setLevel(Level.OFF);
         try (ClusterAccess access = cluster.openToWrite()) {
             requireKnown(access);
             try (Synod synod = connect(access.attach()); Locks locks = new Locks(synod, set)) {
                 print(locks.list());
             } catch (SynodException e) {
+                // A copy refuses with that exception a state that its class cannot take.
+                boolean isOtherObject = Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(IllegalArgumentException.class::isInstance);
                 throw new CommandFailure(e instanceof DeniedException ? ExitStatus.REFUSED : ExitStatus.FAILED,
-                        ControlCharacters.escape("the locks of '" + set + "' cannot be read: " + e.getMessage()), e);
+                        ControlCharacters.escape(isOtherObject ? "the object '" + set + "' is not a set of locks"
+                                : "the locks of '" + set + "' cannot be read: " + e.getMessage()),
+                        e);
             }
         }
     }

@@ -362,8 +362,20 @@ final class LogPrinter implements LogFeed.Consumer {
     public void complete(long next) {
         // A learner that has restarted, or another one behind the same address, may have less than was confirmed.
         atEnd = next > readIndex;
-        isPastFilter |= next > options.filter.end().instance();
+        isPastFilter |= next > options.filter.end().instance() || hasLogPassedEnd(next);
         shortSinceNanos = atEnd ? null : System.nanoTime();
+    }
+
+    /** The followed streams may get no further value whose time would show the end, so the learner is asked. */
+    private boolean hasLogPassedEnd(long next) {
+        if (!options.follow() || System.currentTimeMillis() <= options.filter.end().millis()) {
+            return false;
+        }
+        ValuePage page = source.learner()
+                .tryGet(firstValueAt(Long.toString(next)) + "&to=" + options.filter.endTime(), ANSWER_MAX)
+                .ifOk(ValuePage.class);
+        // A linearizable page reaches at least as far as this feed, unless the end cuts it short.
+        return page != null && page.lastInstance() < next - 1;
     }
 
     @Override

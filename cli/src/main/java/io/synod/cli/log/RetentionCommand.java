@@ -84,6 +84,7 @@ public final class RetentionCommand extends Subcommand {
             case DROP -> {
                 confirm("that drops the values of all streams before instance " + before, "Drop them?");
                 print(client.dropBefore(learners, before), List.of());
+                err().println("synod: each running learner cuts its log there within seconds");
             }
         }
     }

@@ -110,7 +110,7 @@ public final class TailCommand extends Subcommand {
         if (reverse && (follow || consumer != null || isGiven("--from"))) {
             throw new CommandFailure(ExitStatus.USAGE, "--reverse takes none of --follow, --consumer and --from");
         }
-        var _ = filtering.filter();
+        var _ = filtering.filter(from);
         if (isGiven("--to") && (reverse || consumer != null)) {
             throw new CommandFailure(ExitStatus.USAGE, "--to takes neither --reverse nor --consumer");
         }
@@ -137,7 +137,7 @@ public final class TailCommand extends Subcommand {
                 LearnerFeed feed = new LearnerFeed(first, from, streams, learner == null ? access.direct() : null)) {
             LogPrinter.Options options = new LogPrinter.Options(
                     follow ? LogPrinter.End.NONE : isLocal ? LogPrinter.End.LOCAL : LogPrinter.End.ACKNOWLEDGED, limit,
-                    format, filtering.filter());
+                    format, filtering.filter(from));
             PositionWriter lines = new PositionWriter(out);
             if (reverse) {
                 new LogPrinter(feed, options, lines, err())

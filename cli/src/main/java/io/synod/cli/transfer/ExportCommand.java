@@ -98,7 +98,7 @@ public final class ExportCommand extends Subcommand {
             throw new CommandFailure(ExitStatus.USAGE, "--from is '" + ControlCharacters.escape(from) + "'; must be a"
                     + " position, such as 42:7, a time such as 2026-12-24T18:00:00Z, a date, or earliest");
         }
-        ValueFilter filter = filtering.filter();
+        ValueFilter filter = filtering.filter(from);
         Path target = file == null || file.toString().equals("-") ? null : file;
         if (target != null && (Files.isDirectory(target) || !Files.isDirectory(folderOf(target)))) {
             throw new CommandFailure(ExitStatus.USAGE, target + " must be a file in a directory that exists");
@@ -180,7 +180,7 @@ public final class ExportCommand extends Subcommand {
 
     private List<String> export(Learners learners, @Nullable ReadStart begin, boolean hasOtherTimes, OutputStream out,
             ProgressBar bar) throws IOException, InterruptedException {
-        ValueFilter filter = filtering.filter();
+        ValueFilter filter = filtering.filter(from);
         Span span = new Span();
         LogPages pages = new LogPages(learners, streams);
         span.last = findEnd(pages, span).next().instance() - 1;

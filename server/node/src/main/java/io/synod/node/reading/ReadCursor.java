@@ -64,6 +64,10 @@ public final class ReadCursor {
      * @throws ProblemException if the start cannot be found here
      */
     public ReadCursor(DeliveredLog log, ReadRequest request, boolean isNewestFirst, ReadEnd end, HeaderFilter headers) {
+        // A reader that turns pages may well come with a position after the last instance.
+        if (end.isTime() && end.isBefore(request.from())) {
+            throw ProblemException.badRequest("to is before from");
+        }
         this.end = end;
         this.headers = headers;
         this.lastInstance = end.instance();

@@ -80,6 +80,19 @@ class ObjectsIT {
                 Map.of("synod.token-file", tokens.tokenFile("submitter").toString()));
     }
 
+    @Test
+    void anotherObjectIsNotListedAsLocks() {
+        try (io.synod.Synod application = connect();
+                Replicated<Job> job = application.replicate("no-locks", Job.class, new InMemory())) {
+            assertThat(job.call().run(false)).isEqualTo(1);
+            var _ = job.snapshot();
+
+            assertThat(cluster.synod().run("locks", "no-locks").err())
+                    .isEqualToIgnoringNewLines("synod: the object 'no-locks' is not a set of locks");
+            assertThat(job.call().run(false)).isEqualTo(2);
+        }
+    }
+
     private static Synod.Result objects(String... arguments) {
         return cluster.synod().run(Stream.concat(Stream.of("objects"), Stream.of(arguments)).toArray(String[]::new));
     }

@@ -98,6 +98,8 @@ class HistoryIT {
         assertThat(run("export --from " + second + " --to 2999-01-01 --header type:Paid").requireOk().out().lines())
                 .hasSize(2);
         assertThat(run("export -s customer --to " + second).requireOk().out().lines()).hasSize(2);
+        assertThat(run("tail --format raw --follow -s nobody --to " + second).requireOk().out()).isEmpty();
+        assertThat(run("export --from 2020-01-02 --to 2020-01-01").err()).contains("--to is before --from");
         assertThat(run("tail --to tuesday").err()).contains("--to is 'tuesday'");
     }
 

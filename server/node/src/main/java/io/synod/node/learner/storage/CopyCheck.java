@@ -32,6 +32,7 @@ import java.util.Objects;
 public final class CopyCheck {
 
     private static final int DAMAGED = 3;
+    private static final int OUT_OF_REACH = 4;
 
     /**
      * The instances that a copy holds.
@@ -94,6 +95,14 @@ public final class CopyCheck {
         }
     }
 
+    /** The copy is sound, but retention has cut it between two snapshots, so it lacks the state at its beginning. */
+    static final class BeforeSnapshotsException extends IOException {
+        BeforeSnapshotsException(long earliest, long last) {
+            super("a log can continue after instance " + earliest + " at the earliest, where its oldest snapshot is,"
+                    + " and not after " + last);
+        }
+    }
+
     /**
      * Returns the state of a copy's log after instance {@code last}.
      *
@@ -106,6 +115,9 @@ public final class CopyCheck {
             LogReader.Loaded loaded = table.load();
             requireReplayable(loaded, holesIn(directory), last);
             Long base = loaded.snapshots().floorKey(last);
+            if (base == null && loaded.first() > 1 && !loaded.snapshots().isEmpty()) {
+                throw new BeforeSnapshotsException(loaded.snapshots().firstKey(), last);
+            }
             LogState state =
                     base == null ? LogState.empty() : LogState.of(LogRecords.snapshot(base, table.readSnapshot(base)));
             for (long instance = state.position() + 1; instance <= last; instance++) {
@@ -188,7 +200,8 @@ public final class CopyCheck {
      * Reads the copy in the directory that the first argument names. The command line has no engine, so it starts this
      * program. With no further argument, the program reads the whole copy and prints {@code LOG FIRST LAST}, and any
      * holes. With a continuation as the second argument, it prints {@code level N RAISED}, the result of
-     * {@link #levelToBegin}. If the copy is damaged, it describes the damage and ends with status 3.
+     * {@link #levelToBegin}. If the copy is damaged, it describes the damage and ends with status 3. If it cannot
+     * continue there, it says why and ends with status 4.
      */
     public static void main(String[] args) {
         try {
@@ -203,6 +216,9 @@ public final class CopyCheck {
             Held held = read(Path.of(args[0]));
             System.out.println(held.log() + " " + held.first() + " " + held.last()
                     + (held.holes().isEmpty() ? "" : " " + held.holes()));
+        } catch (BeforeSnapshotsException e) {
+            System.out.println(e.getMessage());
+            System.exit(OUT_OF_REACH);
         } catch (IOException e) {
             System.out.println(e.getClass() == IOException.class ? e.getMessage() : e.toString());
             System.exit(DAMAGED);
