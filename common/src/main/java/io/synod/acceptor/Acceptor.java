@@ -554,7 +554,11 @@ public class Acceptor implements Role {
         if (isConfigured) {
             trimming.onIncarnation(from.id(), from.incarnation(), nowNanos);
             if (request.logId().isKnown() && request.delivered() > 0) {
+                boolean wasOut = formation.status() == Status.OUT;
                 formation.onDelivered(from.id(), request.logId());
+                if (wasOut && formation.status() == Status.VOTING) {
+                    confirmAll(effects);
+                }
                 afterFormation(nowNanos, effects);
             } else {
                 formation.onNothingDelivered(from.id());

@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  *     different log, or a learner has delivered instances of a different log</td></tr>
  * <tr><td>VOTING</td><td>OUT</td><td>a majority of the learners have delivered instances of another log, and no
  *     learner is known to have delivered instances of this log</td></tr>
+ * <tr><td>OUT</td><td>VOTING</td><td>only those learners keep it out, and a learner has delivered instances of this
+ *     log</td></tr>
  * <tr><td>VOTING</td><td>OUT</td><td>neither of the newest two memberships includes the acceptor's store</td></tr>
  * <tr><td>FORMING, VOTING, REJOINING</td><td>OUT</td><td>the store failed</td></tr>
  * <tr><td>(start), OUT</td><td>REJOINING</td><td>the acceptor has lost its store, and was told to rejoin</td></tr>
@@ -219,7 +221,8 @@ final class LogFormation {
      *
      * <p>If only a minority of the learners name another log, those learners are wrong and must refuse to run. If a
      * majority do, the acceptors must all have lost their stores and then formed a new log, so this acceptor stops
-     * voting. However, it keeps voting if any learner is known to have delivered instances of the acceptor's log.
+     * voting. However, it keeps voting, or votes again, if any learner is known to have delivered instances of the
+     * acceptor's log. A restart would do that too, but an acceptor in memory would lose its votes by it.
      */
     void onDelivered(int learnerId, LogId log) {
         if (continuation != null && continuation.ends(log)) {
@@ -227,7 +230,14 @@ final class LogFormation {
         }
         String by = "learner " + learnerId;
         switch (status) {
-            case OUT, REJOINING -> {}
+            case REJOINING -> {}
+            case OUT -> {
+                if (outForLearners && log.equals(logId) && !storageFailed && removed == null) {
+                    outForLearners = false;
+                    deliveredHere = true;
+                    become(Status.VOTING);
+                }
+            }
             case VOTING -> {
                 learnersElsewhere.set(learnerId, !log.equals(logId));
                 deliveredHere |= log.equals(logId);

@@ -378,6 +378,23 @@ class LogFormationTests {
     }
 
     @Test
+    void oneThatIsOutForLearnersVotesAgainOnceALearnerHasItsLog() {
+        Cluster cluster = new Cluster();
+        cluster.startAll();
+        LogId own = cluster.view(0).logId();
+        cluster.give(0, new Sender(LAYOUT.learner(0), 9), new RegisterLearner(new LogId(5), 3, true, false));
+        cluster.give(0, new Sender(LAYOUT.learner(0), 10), new RegisterLearner(new LogId(6), 3, true, false));
+        cluster.give(0, new Sender(LAYOUT.learner(0), 11), new RegisterLearner(LogId.UNKNOWN, 0, true, false));
+        cluster.give(0, new Sender(NodeId.client(8), 8), new RegisterLearner(new LogId(5), 3, true, false));
+        assertThat(cluster.status(0)).isEqualTo(Status.OUT);
+
+        cluster.give(0, new Sender(LAYOUT.learner(0), 12), new RegisterLearner(own, 3, true, false));
+
+        assertThat(cluster.status(0)).isEqualTo(Status.VOTING);
+        assertThat(cluster.view(0).registered()).as("the client of another log gets no votes").hasSize(1);
+    }
+
+    @Test
     void aLearnerThatIsStartedOnTheStoreOfAnotherLogStopsNoAcceptor() {
         Cluster cluster = new Cluster();
         cluster.startAll();
