@@ -16,6 +16,7 @@ import io.synod.node.learner.call.QuietRenewals;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.call.Relays;
 import io.synod.node.learner.call.Trims;
+import io.synod.node.learner.index.Backlogs;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.DurablePeers;
 import io.synod.node.learner.peer.LeaseCall;
@@ -45,7 +46,7 @@ public record ServedCalls(ReadIndexes readIndexes, Relays relays, KeyLookup keys
         Loop loop = core.loop();
         FailureMessages messages = new FailureMessages(log, core.repairer()::wake);
         ReadIndexes reads = new ReadIndexes(role, loop, log, scheduler);
-        Consumers consumers = new Consumers(role, loop, log, medium.index(), medium::limits,
+        Consumers consumers = new Consumers(role, loop, log, new Backlogs(log, medium.index()), medium::limits,
                 new ClaimNumbers(random, host.isAlone()), scheduler);
         QuietRenewals renewals = new QuietRenewals(settings.id(), consumers, host.memberships(), scheduler);
         OwnAppends appends = core.appends();

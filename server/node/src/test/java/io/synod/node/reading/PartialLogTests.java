@@ -10,6 +10,7 @@ import static org.mockito.Mockito.when;
 
 import io.synod.answer.ValuePage;
 import io.synod.learner.output.ReadIndex;
+import io.synod.node.learner.index.Backlogs;
 import io.synod.node.learner.index.StreamIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
@@ -28,6 +29,7 @@ import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -135,7 +137,8 @@ class PartialLogTests {
                 .containsEntry("detail", "instances 9 to 10 are lost at every learner; the log continues at 11");
         assertThat(LogSearch.millisFrom(log, 8)).isZero();
         StreamIndex index = new StreamIndex(log, null, mock(), Scheduler.SYSTEM);
-        assertThat(index.distanceToEnd(LogPosition.atStartOf(1))).isNull();
+        assertThat(new Backlogs(log, index).of(List.of(LogPosition.atStartOf(1))).values())
+                .containsExactly(new Backlogs.Backlog(null, 10));
     }
 
     @Test

@@ -11,7 +11,9 @@ import io.synod.learner.Learner;
 import io.synod.learner.session.ConsumerState;
 import io.synod.learner.session.StreamTable;
 import io.synod.learner.state.LogState;
-import io.synod.node.learner.index.StreamIndex;
+import io.synod.node.learner.index.Backlogs;
+import io.synod.node.learner.index.Backlogs.Backlog;
+import io.synod.node.learner.index.Backlogs.Distance;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSearch;
 import io.synod.node.policy.ownership.ConsumerCall;
@@ -25,6 +27,7 @@ import io.synod.runtime.loop.LoopUnavailableException;
 import io.synod.runtime.thread.Scheduler;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,7 +37,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Says where the consumers of the log are, and how far each is behind. Thread-safe. */
-public record Consumers(Learner learner, Loop loop, DeliveredLog log, StreamIndex index, Supplier<Retention> retention,
+public record Consumers(Learner learner, Loop loop, DeliveredLog log, Backlogs backlogs, Supplier<Retention> retention,
         ClaimNumbers claimNumbers, Scheduler scheduler) {
 
     /** Asks the log's state on the loop. */
@@ -87,14 +90,24 @@ public record Consumers(Learner learner, Loop loop, DeliveredLog log, StreamInde
 
     /**
      * Lists the consumers as this learner has them. It reads up to half a megabyte of the log for each one that is
-     * behind.
+     * behind, and has moved since the last list.
      *
      * @throws ProblemException if the learner has stopped
      */
     public ConsumerList list() throws InterruptedException {
         List<ConsumerCall.Seen> all =
                 onLoop(nowNanos -> learner.logState().consumers().stream().map(one -> seen(one, nowNanos)).toList());
-        return new ConsumerList(log.logId().toString(), all.stream().map(this::describe).toList());
+        long kept = Math.max(1, log.cluster().first());
+        Map<LogPosition, Backlog> behind =
+                backlogs.of(all.stream().filter(one -> !PseudoConsumers.isHidden(one.state().name()))
+                        .map(one -> positionOf(one, kept)).filter(position -> position.instance() >= kept).toList());
+        return new ConsumerList(log.logId().toString(), all.stream()
+                .map(one -> describe(one, positionOf(one, kept), behind.get(positionOf(one, kept)))).toList());
+    }
+
+    /** An owner that has stored no position yet reads from the earliest value. */
+    private static LogPosition positionOf(ConsumerCall.Seen seen, long kept) {
+        return seen.state().position().isNowhere() ? LogPosition.atStartOf(kept) : seen.state().position();
     }
 
     ConsumerOwnership ownershipOf(ConsumerCall.Seen seen) {
@@ -134,25 +147,20 @@ public record Consumers(Learner learner, Loop loop, DeliveredLog log, StreamInde
         return millis == 0 ? null : Instant.ofEpochMilli(millis).toString();
     }
 
-    private ConsumerStatus describe(ConsumerCall.Seen seen) {
+    /** @param backlog null if the position is not retained */
+    private ConsumerStatus describe(ConsumerCall.Seen seen, LogPosition position, @Nullable Backlog backlog) {
         ConsumerState consumer = seen.state();
         ConsumerState.Owner owner = seen.isLeased() ? consumer.owner() : null;
-        long kept = Math.max(1, log.cluster().first());
-        // An owner that has stored no position yet reads from the earliest value.
-        LogPosition position =
-                consumer.position().isNowhere() ? LogPosition.atStartOf(kept) : consumer.position();
         String movedAt = timeOf(consumer.movedMillis());
         if (PseudoConsumers.isHidden(consumer.name())) {
             return new ConsumerStatus(consumer.name(), position.toString(), movedAt, 0, 0L, true, 0, null, null, null,
                     null, ConsumerStatus.State.UNOWNED);
         }
-        boolean retained = position.instance() >= kept;
         long instances = Math.max(0, log.last() + 1 - position.instance());
-        StreamIndex.Distance distance =
-                retained ? index.distanceToEnd(position) : null;
+        Distance distance = backlog == null ? null : backlog.distance();
         return new ConsumerStatus(consumer.name(), position.toString(), movedAt,
-                instances, distance == null ? null : distance.values(), retained,
-                retained ? retentionUsed(position, distance) : 1,
+                instances, distance == null ? null : distance.values(), backlog != null,
+                backlog == null ? 1 : retentionUsed(position, distance, backlog.millis()),
                 owner == null ? null : owner.name(), consumer.epoch() == 0 ? null : consumer.epoch(),
                 failureOf(consumer), consumer.parked().isEmpty() ? null : consumer.parked().size(), stateOf(seen));
     }
@@ -167,14 +175,13 @@ public record Consumers(Learner learner, Loop loop, DeliveredLog log, StreamInde
         LogPosition position = LogPosition.atStartOf(checkpoint.instance() + 1);
         boolean retained = position.instance() >= log.cluster().first();
         double ofBytes = Math.min(1, (double) bytes / retention.get().bytesMax());
-        return new CheckpointRisk(checkpoint.name(), checkpoint.instance(), retained,
-                retained ? Math.max(ofBytes, retentionUsed(position, null)) : 1);
+        return new CheckpointRisk(checkpoint.name(), checkpoint.instance(), retained, retained
+                ? Math.max(ofBytes, retentionUsed(position, null, LogSearch.millisFrom(log, position.instance()))) : 1);
     }
 
     /** @param distance null if it is not known */
-    private double retentionUsed(LogPosition position, StreamIndex.@Nullable Distance distance) {
+    private double retentionUsed(LogPosition position, @Nullable Distance distance, long millis) {
         long instances = Math.max(0, log.last() + 1 - position.instance());
-        long millis = LogSearch.millisFrom(log, position.instance());
         Retention limits = retention.get();
         // The limits of a learner that holds less than the cluster say nothing about a position that it lacks.
         double used = position.instance() < log.first() ? 0 : Math.max((double) instances / limits.instancesMax(),

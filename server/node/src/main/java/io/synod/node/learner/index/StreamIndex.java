@@ -12,7 +12,6 @@ import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.learner.record.ValuePlaces;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
-import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
@@ -51,9 +50,6 @@ public final class StreamIndex implements AutoCloseable {
     private static final long SEGMENT_ENTRIES = 500_000;
 
     private static final long SEGMENT_INSTANCES = 1_000_000;
-
-    /** What lies between a position and the log's end. */
-    public record Distance(long values, long bytes) {}
 
     private final DeliveredLog log;
     private final NameWindow inMemory;
@@ -343,44 +339,15 @@ public final class StreamIndex implements AutoCloseable {
     }
 
     /**
-     * Returns what lies at and after a position; null if that is not retained or not readable, or too much to count
-     * while the index is being made.
+     * Returns the first totals that the table has from an instance on, and those at the table's end; nothing if the
+     * table has no such totals.
      */
-    public @Nullable Distance distanceToEnd(LogPosition from) {
-        start();
-        List<IndexTable.Totals> known = ask(from.instance(), List.of(), (opened, indexed) -> {
-            IndexTable.Totals next = opened.totalsFrom(from.instance() + 1);
+    List<IndexTable.Totals> totalsFrom(long instance) {
+        return ask(instance, List.of(), (opened, indexed) -> {
+            IndexTable.Totals next = opened.totalsFrom(instance);
             return next == null || next.instance() > indexed.end().instance()
                     || indexed.end().instance() > log.last() + 1 ? List.of() : List.of(next, indexed.end());
         });
-        if (known.isEmpty()) {
-            return count(from, log.last() + 1);
-        }
-        Distance head = count(from, known.getFirst().instance());
-        Distance tail = count(LogPosition.atStartOf(known.getLast().instance()), log.last() + 1);
-        return head == null || tail == null ? null
-                : new Distance(head.values + known.getLast().values() - known.getFirst().values() + tail.values,
-                        head.bytes + known.getLast().bytes() - known.getFirst().bytes() + tail.bytes);
-    }
-
-    private @Nullable Distance count(LogPosition from, long end) {
-        long values = 0;
-        long bytes = 0;
-        for (long instance = from.instance(); instance < end; instance++) {
-            Delivered delivered;
-            try {
-                delivered = instance - from.instance() > 256L * STEP_INSTANCES || bytes > 64 * STEP_BYTES ? null
-                        : LogSearch.retained(log, instance);
-            } catch (RecordDamagedException e) {
-                return null;
-            }
-            if (delivered == null) {
-                return null;
-            }
-            values += Math.max(0, delivered.values() - (instance == from.instance() ? from.index() : 0));
-            bytes += delivered.batch().length();
-        }
-        return new Distance(values, bytes);
     }
 
     @Override
