@@ -34,18 +34,27 @@ public final class Aggregate<S, T> {
     /** A read that has broken off, with all that it has folded. */
     record Unfinished<S, T>(AggregateMachine.Read<S> step, Fold.Run<S, T> run) {}
 
-    /** What the commands of one stream share. */
-    record Shared<S, T>(AggregateMachine<S, Thread> machine, AtomicReference<@Nullable Unfinished<S, T>> unfinished) {}
+    /**
+     * What the commands of one stream share.
+     *
+     * @param isOnTrial whether the fold is meant to be in place, but is run on unwritten events for as long as its
+     *     states are immutable and it asks for no position (rule T19)
+     */
+    record Shared<S, T>(Fold<S, T> fold, boolean isOnTrial, AggregateMachine<S, Thread> machine,
+            AtomicReference<@Nullable Unfinished<S, T>> unfinished) {}
 
     final Log<T> log;
-    final Fold<S, T> fold;
+    private final Fold<S, T> fold;
     /** The stream that was used longest ago comes first. The monitor of this field guards it. */
     private final LinkedHashMap<String, SoftReference<Shared<S, T>>> machines = new LinkedHashMap<>(16, 0.75f, true);
     private final AtomicInteger doubt = new AtomicInteger();
+    /** As in {@link Shared}. The monitor of {@link #machines} guards it. */
+    private boolean isOnTrial;
 
     Aggregate(Log<T> log, Fold<S, T> fold) {
         this.log = log;
         this.fold = fold;
+        this.isOnTrial = fold.isInPlace() && log.updates().immutables().isImmutable(fold.initial().get());
     }
 
     /**
@@ -135,20 +144,36 @@ public final class Aggregate<S, T> {
         return call(stream, null).read();
     }
 
-    /** Two machines of one stream only cost conflicts, so a machine may be dropped while commands use it. */
     private AggregateCall<S, T> call(String stream, @Nullable CallKey key) {
+        return new AggregateCall<>(this, stream, key, doubt.get() > 0);
+    }
+
+    /** Two machines of one stream only cost conflicts, so a machine may be dropped while commands use it. */
+    Shared<S, T> shared(String stream) {
         synchronized (machines) {
             SoftReference<Shared<S, T>> kept = machines.get(stream);
             Shared<S, T> shared = kept == null ? null : kept.get();
             if (shared == null) {
                 var unused = StreamLimits.stream(stream);
-                shared = new Shared<>(new AggregateMachine<>(stream, fold.isInPlace()), new AtomicReference<>());
+                Fold<S, T> used = isOnTrial ? fold.ofImmutables() : fold;
+                shared = new Shared<>(used, isOnTrial, new AggregateMachine<>(stream, used.isInPlace()),
+                        new AtomicReference<>());
                 machines.put(stream, new SoftReference<>(shared));
                 if (machines.size() > STREAMS_MAX) {
                     machines.pollFirstEntry();
                 }
             }
-            return new AggregateCall<>(this, stream, key, shared, doubt.get() > 0);
+            return shared;
+        }
+    }
+
+    /** Has all streams folded in place from now on. */
+    void endTrial() {
+        synchronized (machines) {
+            if (isOnTrial) {
+                isOnTrial = false;
+                machines.clear();
+            }
         }
     }
 

@@ -32,16 +32,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class AggregateCall<S, T> {
 
-    /** Only {@link Log#aggregate} folds events before they are written, and its fold sees no position. */
+    /** No fold gets this position, since {@link AggregateEvent#position} refuses it. */
     private static final Position UNWRITTEN = Position.of(LogId.UNKNOWN, 1, 0);
 
     private final Aggregate<S, T> aggregate;
     private final Log<T> log;
     private final List<String> streams;
     private final @Nullable CallKey key;
-    private final Aggregate.Shared<S, T> shared;
-    private final AggregateMachine<S, Thread> machine;
-    private final AggregateMachine<S, Thread>.Command command;
+    /** The next three fields change only when the aggregate's trial ends. */
+    private Aggregate.Shared<S, T> shared;
+    private AggregateMachine<S, Thread> machine;
+    private AggregateMachine<S, Thread>.Command command;
 
     /** Lets one command of the stream at a time read and decide. */
     private UpdateQueue<?>.@Nullable Permit permit;
@@ -51,13 +52,12 @@ final class AggregateCall<S, T> {
     private Tracing.@Nullable Span span;
     private boolean isRepeat;
 
-    AggregateCall(Aggregate<S, T> aggregate, String stream, @Nullable CallKey key, Aggregate.Shared<S, T> shared,
-            boolean prefersRead) {
+    AggregateCall(Aggregate<S, T> aggregate, String stream, @Nullable CallKey key, boolean prefersRead) {
         this.aggregate = aggregate;
         this.log = aggregate.log;
         this.streams = List.of(stream);
         this.key = key;
-        this.shared = shared;
+        this.shared = aggregate.shared(stream);
         this.machine = shared.machine();
         this.command =
                 machine.call(Thread.currentThread(), key == null ? null : key.text, prefersRead, System.nanoTime());
@@ -150,6 +150,19 @@ final class AggregateCall<S, T> {
         }
     }
 
+    /** Returns whether a state may be given to the machine, which shares the states of a fold on trial. */
+    private boolean mayKeep(S state) {
+        return !shared.isOnTrial() || log.updates().immutables().isImmutable(state);
+    }
+
+    /** Begins the command anew. The command is in no batch, so nothing of it can still be written. */
+    private void foldInPlace() {
+        aggregate.endTrial();
+        shared = aggregate.shared(streams.getFirst());
+        machine = shared.machine();
+        command = machine.call(Thread.currentThread(), key == null ? null : key.text, false, System.nanoTime());
+    }
+
     private void closePermit() {
         if (permit != null) {
             permit.close();
@@ -174,7 +187,7 @@ final class AggregateCall<S, T> {
         boolean resumes = left != null && left.step().serves(step);
         Aggregate.Unfinished<S, T> read = left != null && resumes ? left
                 : new Aggregate.Unfinished<>(step,
-                        new Fold.Run<>(aggregate.fold, streams.getFirst(), step.after()));
+                        new Fold.Run<>(shared.fold(), streams.getFirst(), step.after()));
         boolean continues = resumes || step.after() != null;
         ReadResult end;
         try {
@@ -208,7 +221,11 @@ final class AggregateCall<S, T> {
             throw erased();
         } else {
             S state = read.run().state();
-            tell(now -> machine.onRead(read.step(), state, read.run().keys, end, now));
+            if (mayKeep(state)) {
+                tell(now -> machine.onRead(read.step(), state, read.run().keys, end, now));
+            } else {
+                foldInPlace();
+            }
         }
     }
 
@@ -218,7 +235,7 @@ final class AggregateCall<S, T> {
     }
 
     private boolean isRefused(boolean hasErased) {
-        return hasErased && aggregate.fold.ifErased() == null;
+        return hasErased && shared.fold().ifErased() == null;
     }
 
     private LogGoneException erased() {
@@ -228,16 +245,23 @@ final class AggregateCall<S, T> {
 
     /** If the fold throws, the read that follows meets the same failure, and reports it. */
     private void fold(AggregateMachine.Fold<S> own) {
-        Fold.Run<S, T> run = new Fold.Run<>(aggregate.fold, streams.getFirst(), own.after());
+        Fold.Run<S, T> run = new Fold.Run<>(shared.fold(), streams.getFirst(), own.after());
         run.fold(own.after().log(), own.first(), own.append());
-        tell(run.hasFailed() ? machine::forget : now -> machine.onFolded(own, run.state(), run.keys, now));
+        if (run.hasFailed()) {
+            tell(machine::forget);
+        } else if (mayKeep(run.state())) {
+            tell(now -> machine.onFolded(own, run.state(), run.keys, now));
+        } else {
+            foldInPlace();
+        }
     }
 
     private void attempt(AggregateMachine.Decide<S> on, Function<? super S, Append<? extends T>> decide)
             throws InterruptedException {
-        S own = aggregate.fold.handOut(on.state());
+        S own = shared.fold().handOut(on.state());
         S folded = on.state();
         AtomicAppend encoded = null;
+        List<UnwrittenStreams> unwritten = new ArrayList<>(1);
         thrown = null;
         try {
             if (isRefused(command.hasErased())) {
@@ -247,12 +271,16 @@ final class AggregateCall<S, T> {
                     "the function of an update has returned null; Append.empty() writes nothing").decidedOn(streams);
             if (!decided.values.isEmpty() || !decided.moves.isEmpty()) {
                 decided = key == null ? decided : key.mark(decided, streams);
-                List<AtomicAppend.Value> values = log.valuesOf(decided);
-                folded = stateAfter(on.state(), values);
-                encoded = encode(values);
+                AtomicAppend traced = encode(log.valuesOf(decided));
+                folded = stateAfter(on.state(), traced.decodedValues(), unwritten);
+                encoded = traced;
             }
         } catch (Exception | AssertionError e) {
             thrown = e;
+        }
+        if (unwritten.stream().anyMatch(UnwrittenStreams::isPositionAsked) || !mayKeep(folded)) {
+            foldInPlace();
+            return;
         }
         AtomicAppend append = encoded;
         S after = folded;
@@ -260,18 +288,23 @@ final class AggregateCall<S, T> {
         closePermit();
     }
 
-    /** Folds the events from their bytes, so that the kept state is the one that a read would give. */
-    private S stateAfter(S before, List<AtomicAppend.Value> values) {
-        S state = aggregate.fold.handOut(before);
+    /**
+     * Folds the events from their bytes, so that the kept state is the one that a read would give.
+     *
+     * @param unwritten gets the mark of each event that the fold gets
+     */
+    private S stateAfter(S before, List<AtomicAppend.Value> values, List<UnwrittenStreams> unwritten) {
+        S state = shared.fold().handOut(before);
         for (AtomicAppend.Value value : values) {
             if (!value.labels().streams().containsAll(streams)) {
                 continue;
             }
-            if (aggregate.fold.isInPlace()) {
-                // This event is folded once it is in the log, and must be readable then.
-                var unused = log.codec().decode(value.bytes().toByteArray());
-            } else {
-                state = aggregate.fold.apply(state, streams.getFirst(), UNWRITTEN, value.labels(), value.bytes());
+            // A fold in place gets this event once it is in the log, where it must be readable.
+            T event = log.codec().decode(value.bytes().toByteArray());
+            if (!shared.fold().isInPlace()) {
+                unwritten.add(new UnwrittenStreams(value.labels().streams()));
+                state = shared.fold().apply(state, new AggregateEvent<>(streams.getFirst(), UNWRITTEN,
+                        unwritten.getLast(), value.labels().headers(), event));
             }
         }
         return state;

@@ -5,7 +5,6 @@ import io.synod.internal.aggregate.WrittenKeys;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.LogPages;
 import io.synod.internal.read.ReadResult;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.AtomicAppend;
@@ -40,11 +39,13 @@ record Fold<S, T>(Supplier<? extends S> initial, @Nullable Supplier<? extends S>
         return copy == null ? state : copy.apply(state);
     }
 
-    S apply(S state, String stream, Position at, Labels labels, Bytes event) {
-        T value = codec.decode(event.toByteArray());
-        return Objects.requireNonNull(
-                evolve.apply(state, new AggregateEvent<>(stream, at, labels.streams(), labels.headers(), value)),
-                "the function that folds an event has returned null");
+    /** Returns this fold for states that nothing can change, and that therefore need no copies. */
+    Fold<S, T> ofImmutables() {
+        return new Fold<>(initial, ifErased, evolve, UnaryOperator.identity(), codec);
+    }
+
+    S apply(S state, AggregateEvent<T> event) {
+        return Objects.requireNonNull(evolve.apply(state, event), "the function that folds an event has returned null");
     }
 
     /**
@@ -133,7 +134,8 @@ record Fold<S, T>(Supplier<? extends S> initial, @Nullable Supplier<? extends S>
                 }
                 S own = hasEvents ? state : fold.handOut(state);
                 hasEvents = true;
-                state = fold.apply(own, stream, new Position(log, instance, index), labels, value.value());
+                state = fold.apply(own, new AggregateEvent<>(stream, new Position(log, instance, index),
+                        labels.streams(), labels.headers(), fold.codec.decode(value.value().toByteArray())));
             } catch (Exception e) {
                 // A checked exception from Kotlin must not pass for a read that has broken off between two pages.
                 failure = e;

@@ -231,17 +231,18 @@ public final class Log<T> {
      * Returns an aggregate, which keeps the states of streams so that a command reads only what is new.
      *
      * @param initial makes a new state for a stream without events. States are never copied, and may be of any type
-     * @param evolve returns the state after an event, and depends on nothing else. It may change its argument, and runs
-     *     on the threads of commands. It gets an event only once that is in the log, so it should not throw
+     * @param evolve returns the state after an event, depends on nothing else, and has no other effect. It may change
+     *     its argument, runs on the threads of commands, and should not throw. While the states are immutable by their
+     *     type and it asks for no position, it gets a command's events before they are written, so that the commands
+     *     that wait for one stream share an append
      */
     public <S> Aggregate<S, T> aggregateFrom(Supplier<S> initial, BiFunction<S, AggregateEvent<T>, S> evolve) {
         return new Aggregate<>(this, new Fold<>(initial, null, evolve, null, codec));
     }
 
     /**
-     * Returns an aggregate of immutable states, which its commands share. Unlike with {@link #aggregateFrom}, an event
-     * that cannot be folded is not written, and commands that wait for one stream share an append, unless they have a
-     * key, a move or a condition.
+     * Returns an aggregate of immutable states, which its commands share. An event that cannot be folded is not
+     * written, and commands that wait for one stream share an append, unless they have a key, a move or a condition.
      *
      * @param initial the state of a stream without events. Every state must be immutable by its type: a number, a text,
      *     a time, an enum, or a record or an {@code Optional} of such values

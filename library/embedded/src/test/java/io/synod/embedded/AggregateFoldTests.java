@@ -10,6 +10,7 @@ import io.synod.Codec;
 import io.synod.Decision;
 import io.synod.Log;
 import io.synod.RepeatedCommandException;
+import io.synod.StreamEntry;
 import io.synod.Synod;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -264,6 +266,65 @@ class AggregateFoldTests {
         }
 
         assertThat(lists.read(stream)).isEqualTo(IntStream.range(0, 50).mapToObj(i -> "" + i).toList());
+    }
+
+    /** Runs commands from eight threads, each of which appends the text of its state, and returns the stream. */
+    private List<StreamEntry<String>> contend(Aggregate<?, String> aggregate) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(8)) {
+            IntStream.range(0, 200).mapToObj(_ -> CompletableFuture
+                    .runAsync(() -> aggregate.update(stream, state -> Append.of(state.toString())), threads)).toList()
+                    .forEach(CompletableFuture::join);
+        }
+        return log.stream(stream).read().entries();
+    }
+
+    @Test
+    void t19CommandsOnAnImmutableStateShareAppends() {
+        List<StreamEntry<String>> written = contend(log.aggregateFrom(() -> 0, (count, _) -> count + 1));
+
+        assertThat(written).map(StreamEntry::value).isEqualTo(IntStream.range(0, 200).mapToObj(i -> "" + i).toList());
+        assertThat(written.stream().map(one -> one.position().instance()).distinct()).hasSizeLessThan(200);
+    }
+
+    static Stream<Function<AggregateEvent<String>, String>> usesOfThePosition() {
+        return Stream.of(event -> event.position().toString(), event -> "" + event.toString().hashCode(),
+                event -> "" + event.hashCode(), event -> {
+                    try {
+                        return event.position().toString();
+                    } catch (IllegalStateException _) {
+                        return "swallowed";
+                    }
+                });
+    }
+
+    @ParameterizedTest
+    @MethodSource("usesOfThePosition")
+    void t19NoDecisionRestsOnAPositionThatTheLogHasNotGiven(Function<AggregateEvent<String>, String> use) {
+        List<StreamEntry<String>> written = contend(log.aggregateFrom(() -> "", (_, event) -> use.apply(event)));
+
+        assertThat(written.stream().skip(1).map(StreamEntry::value)).hasSize(199).isEqualTo(written.stream().limit(199)
+                .map(one -> new AggregateEvent<>(stream, one.position(), one.streams(), one.headers(), one.value()))
+                .map(use).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"own", "keyed", "foreign"})
+    void t19AMutableStateThatFollowsAnImmutableOneGetsNoEventOfAFailedAppend(String firstEvent) {
+        Aggregate<Optional<Show>, String> shows = log.aggregateFrom(Optional::empty,
+                (show, seat) -> Optional.of(show.orElseGet(Show::new).after(seat.value())));
+        if (firstEvent.equals("foreign")) {
+            log.append(Append.of("1").to(stream)).join();
+        } else {
+            var _ = shows.update(stream, firstEvent.equals("keyed") ? stream : null, _ -> Append.of("1"));
+        }
+        var _ = shows.update(stream, show -> {
+            if (show.orElseThrow().sold.size() == 1) {
+                log.append(Append.of("rival").to(stream)).join();
+            }
+            return Append.of("2");
+        });
+
+        assertThat(shows.read(stream).orElseThrow().sold).containsExactly("1", "rival", "2");
     }
 
     @ParameterizedTest

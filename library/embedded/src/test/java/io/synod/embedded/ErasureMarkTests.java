@@ -114,7 +114,7 @@ class ErasureMarkTests {
         var _ = texts.update("account", _ -> Append.of("d"));
 
         assertThat(texts.read("account") + texts.read("shared")).isEqualTo("abd");
-        assertThat(folded).hasValue(4);
+        assertThat(folded).as("a, b and c once, and d for each of its two attempts").hasValue(5);
     }
 
     @Test

@@ -6,11 +6,11 @@ import io.synod.Codec;
 import io.synod.Synod;
 import java.util.function.IntFunction;
 
-/** Runs commands through the library's {@link Aggregate}, with its defaults. */
+/** Runs commands through the {@link Aggregate} that the guide teaches, with its defaults. */
 record SynodAggregates(Aggregate<Integer, byte[]> aggregate) implements Aggregates {
 
     SynodAggregates(Synod connection, Fold fold) {
-        this(connection.log(Codec.BYTES).aggregate(0, fold::apply));
+        this(connection.log(Codec.BYTES).aggregateFrom(() -> 0, (length, event) -> fold.apply(length, event.value())));
     }
 
     @Override
