@@ -36,3 +36,8 @@ export const json: Codec<unknown> = {
   encode: stringifyExactly,
   decode: (data) => parseExactly(utf8.decode(data)),
 };
+
+/** @internal A page has most values as text, which these codecs take without a round trip through bytes. */
+export const TEXT_DECODERS = new Map<Codec<unknown>, (value: string) => unknown>([
+  [json, parseExactly], [text, (value) => value],
+]);

@@ -20,7 +20,9 @@ export type UsedKeys = Map<string, { readonly position: Position; readonly milli
 /** Adds the keys of a page, and forgets those that are a day older. A call's own events lack the log's time. */
 export function noteKeys({ values, next }: Pick<Page, 'values' | 'next'>, keys: UsedKeys = new Map()): UsedKeys {
   for (const { headers, instance, index, time } of values) {
-    const [, key, offset] = /^(\S+) (\d{1,3}) \S+$/.exec(headers?.[HEADER] ?? '') ?? [];
+    const header = headers?.[HEADER];
+    if (header === undefined) continue;
+    const [, key, offset] = /^(\S+) (\d{1,3}) \S+$/.exec(header) ?? [];
     if (key === undefined) continue;
     const [millis, notedAt] = [Date.parse(time ?? ''), performance.now()];
     for (const [oldest, use] of keys) {

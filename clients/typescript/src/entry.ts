@@ -1,5 +1,5 @@
 import { fromBase64 } from './base64.js';
-import type { Codec } from './codec.js';
+import { type Codec, TEXT_DECODERS } from './codec.js';
 import { DecodeError, messageOf } from './errors.js';
 import { isPrimitive } from './immutable.js';
 import { Position } from './position.js';
@@ -67,12 +67,17 @@ export function decodeEntry<T>(codec: Codec<T>, log: string, raw: RawEntry, deco
     // Otherwise JSON.stringify and a copy of the entry would throw too.
     return Object.defineProperty(entry, 'value', { enumerable: false });
   }
+  const value = decoded?.get(raw) ?? decodeValue(codec, position, raw);
+  if (isPrimitive(value)) decoded?.set(raw, value);
+  return { value, erased: false, position, time, streams, headers };
+}
+
+export function decodeValue<T>(codec: Codec<T>, position: Position, raw: RawEntry): T {
+  const ofText = raw.encoding === undefined ? TEXT_DECODERS.get(codec) : undefined;
   try {
-    const value = decoded?.get(raw) ?? codec.decode(dataOf(raw));
-    if (isPrimitive(value)) decoded?.set(raw, value);
-    return { value, erased: false, position, time, streams, headers };
+    return ofText ? ofText(raw.value) as T : codec.decode(dataOf(raw));
   } catch (cause) {
-    throw undecodable(position, streams, `cannot be decoded: ${messageOf(cause)}`, { cause });
+    throw undecodable(position, raw.streams ?? [], `cannot be decoded: ${messageOf(cause)}`, { cause });
   }
 }
 

@@ -3,11 +3,11 @@ import { tick } from './clock.js';
 import type { Codec } from './codec.js';
 import { noteKeys } from './command-key.js';
 import type { Page } from './cursor.js';
-import { dataOf, decodeEntry, type Entry, type RawEntry } from './entry.js';
+import { dataOf, decodeValue, type Entry, type RawEntry } from './entry.js';
 import { InvalidRequestError, isOutdated } from './errors.js';
 import { erasedFrom } from './history.js';
 import type { KeptState } from './kept-stream.js';
-import type { Position } from './position.js';
+import { Position } from './position.js';
 
 /** An event as the fold of an aggregate gets it. */
 export interface AggregateEvent<T> extends Pick<Entry<T>, 'value' | 'position' | 'streams' | 'headers'> {
@@ -103,8 +103,9 @@ export class Fold<S, T> {
 
   #page(state: S, stream: string, { values, next }: Pick<Page, 'values' | 'next'>): S {
     return values.reduce((own, raw) => {
-      const { value, position, streams, headers } = decodeEntry(this.codec, next.log, raw);
-      return this.#step(own, { value, position, streams, headers, stream });
+      const position = Position.of(next.log, raw.instance, raw.index);
+      const value = decodeValue(this.codec, position, raw);
+      return this.#step(own, { value, position, streams: raw.streams ?? [], headers: { ...raw.headers }, stream });
     }, state);
   }
 

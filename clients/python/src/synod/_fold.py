@@ -10,7 +10,7 @@ from typing import Any, Generic, TypeVar
 from ._append import Encoded
 from ._codec import Codec
 from ._errors import InvalidRequestError, LogGoneError, OtherLogError
-from ._history import Freshness, Page, changeable_part, data_of, decode
+from ._history import Freshness, Page, changeable_part, data_of, decode_value
 from ._kept import KeptState
 from ._position import Position
 from ._reader import Pages
@@ -72,10 +72,19 @@ class Fold(Generic[S, T]):
         return state if self.is_in_place else self.over(self.copy(state), own)
 
     def events(self, stream: str, page: Page) -> list[Any]:
-        entries = (decode(self._codec, page.next.log, raw) for raw in page.values)
-        if self.is_in_place:
-            return [AggregateEvent(stream, one.position, one.streams, one.headers, one.value) for one in entries]
-        return [one.value for one in entries]
+        codec, log = self._codec, page.next.log
+        if not self.is_in_place:
+            return [decode_value(codec, log, raw) for raw in page.values]
+        return [
+            AggregateEvent(
+                stream,
+                Position(log, raw["instance"], raw["index"]),
+                tuple(raw["streams"]),
+                dict(raw.get("headers", ())),
+                decode_value(codec, log, raw),
+            )
+            for raw in page.values
+        ]
 
     def over(self, state: S, events: list[Any]) -> S:
         for event in events:

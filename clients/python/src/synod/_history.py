@@ -230,12 +230,17 @@ def decode(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> Entry[T]:
     position = Position(log, raw["instance"], raw["index"])
     if raw.get("erased"):
         return Entry(None, position, tuple(raw["streams"]), {}, time_of(raw), erased=True)
+    value = decode_value(codec, log, raw)
+    return Entry(value, position, tuple(raw.get("streams", ())), dict(raw.get("headers", ())), time_of(raw))
+
+
+def decode_value(codec: Codec[T], log: str, raw: Mapping[str, Any]) -> T:
     data = data_of(raw)
     try:
-        value = codec.decode(data)
+        return codec.decode(data)
     except Exception as cause:
+        position = Position(log, raw["instance"], raw["index"])
         raise _undecodable(position, tuple(raw.get("streams", ())), cause) from cause
-    return Entry(value, position, tuple(raw.get("streams", ())), dict(raw.get("headers", ())), time_of(raw))
 
 
 def _undecodable(position: Position, streams: tuple[str, ...], why: object) -> DecodeError:

@@ -7,7 +7,9 @@ import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -16,9 +18,12 @@ import org.jspecify.annotations.Nullable;
 /** Turns what a read of the log finds into {@link DeliveredValue}s. Not for several threads. */
 public abstract class ValueMaker implements DeliveredLog.ValueConsumer {
 
+    private final CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
     private long millis;
     private long formattedMillis;
     private @Nullable String time;
+    private @Nullable SessionId formattedSession;
+    private String sessionText = "";
 
     /** Returns whether the next value is wanted. */
     protected boolean wants(long instance) {
@@ -57,15 +62,20 @@ public abstract class ValueMaker implements DeliveredLog.ValueConsumer {
             formattedMillis = millis;
             time = millis == 0 ? null : Instant.ofEpochMilli(millis).toString();
         }
+        if (!session.equals(formattedSession)) {
+            formattedSession = session;
+            sessionText = session.toString();
+        }
         String text;
         String encoding = null;
         try {
-            text = StandardCharsets.UTF_8.newDecoder().decode(value.buffer()).toString();
+            // The decoder takes a read-only buffer byte by byte, which costs more than a copy.
+            text = utf8.decode(ByteBuffer.wrap(value.toByteArray())).toString();
         } catch (CharacterCodingException e) {
             text = Base64.getEncoder().encodeToString(value.toByteArray());
             encoding = "base64";
         }
-        return new DeliveredValue(instance, index, session.toString(), number, text, encoding, logId(), time,
+        return new DeliveredValue(instance, index, sessionText, number, text, encoding, logId(), time,
                 labels.streams().isEmpty() ? null : labels.streams(),
                 labels.headers().isEmpty() ? null : labels.headers(), isErased ? true : null, null);
     }
