@@ -340,8 +340,6 @@ class _Handler(BaseHTTPRequestHandler):
             self._answer({"problem": "wrong-token"})
         elif url.path == "/ws/submit" and host.takes_appends:
             self._take_frames(parse_qs(url.query)["keys"][0])
-        elif url.path == "/api/appends" and host.takes_appends:
-            self._answer(host.write(json.loads(body), self.headers["Idempotency-Key"]))
         elif url.path == "/api/position" and host.serves_reads:
             host.reads.append("position")
             host.has_quorum.wait()
@@ -397,7 +395,7 @@ class _Handler(BaseHTTPRequestHandler):
                         self.wfile.write(b"".join(protocol.data_to_send()))
                         return
                     frame = json.loads(bytes(event.data))
-                    outcome = self.server.write(frame["append"], f"{keys}:{frame['number']}")
+                    outcome = self.server.write(frame["append"], frame.get("key", f"{keys}:{frame['number']}"))
                     if self._has_wrong_token():
                         protocol.send_close(4401, "the token is no longer valid")
                         self.wfile.write(b"".join(protocol.data_to_send()))

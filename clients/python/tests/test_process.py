@@ -33,8 +33,12 @@ async def main():
         await log.submit(n)
 """
 KILL = "os.kill(os.getpid(), signal.SIGTERM)"
-# httpx logs the request of each append that has a key.
-LOGGER = CONNECT + "logging.basicConfig(level=logging.INFO, filename='log'); lock = logging.root.handlers[0].lock\n"
+# At this level, websockets logs each frame on the thread that sends it.
+LOGGER = (
+    CONNECT
+    + "logging.basicConfig(filename='log'); lock = logging.root.handlers[0].lock\n"
+    + "logging.getLogger('synod.websockets').setLevel(logging.DEBUG)\n"
+)
 TERMINATED = {
     "plain": CONNECT + f"fill(); {KILL}; time.sleep(9)",
     "thread": CONNECT + f"threading.Thread(target=lambda: (fill(), {KILL})).start(); time.sleep(9)",
@@ -49,7 +53,7 @@ TERMINATED = {
     + AIO
     + f"    {KILL}; time.sleep(0.3)\nthreading.Thread(target=asyncio.run, args=[main()]).start(); time.sleep(9)",
     "thread that logs": LOGGER
-    + "seen = threading.Event(); logging.getLogger('httpx').addFilter(lambda _: seen.set() or True)\n"
+    + "seen = threading.Event(); logging.root.handlers[0].addFilter(lambda _: seen.set() or True)\n"
     + "def work():\n with lock:\n"
     + f"  log.submit(0, key='k'); seen.wait(); log.submit(*range(1, 50)); {KILL}; time.sleep(0.3)\n"
     + "threading.Thread(target=work).start(); time.sleep(9)",

@@ -120,7 +120,8 @@ def test_followers_and_a_consumer_outlast_an_outage_of_the_provider_and_ask_seld
     with ThreadPoolExecutor(5) as pool, synod.connect(url, tokens=token, timeout=1.4) as log:
         runs = [pool.submit(follow) for _ in range(4)]
         runs.append(pool.submit(log.consumer("c", "in").for_each, lambda entry: seen.put(entry.value)))
-        log.append(1, streams="in")
+        with synod.connect(url, tokens=token) as other:
+            other.append(1, streams="in")
         assert [seen.get(timeout=20) for _ in runs] == [1] * 5
         is_down = True
         for host in hosts:
@@ -164,9 +165,9 @@ def test_a_host_that_refuses_every_token_is_passed_over(url: str, hosts: list[Mo
 
 
 def test_another_host_is_asked_if_one_finds_the_role_too_small(url: str, hosts: list[MockHost]) -> None:
-    hosts[0].granted_stream = "other"
+    hosts[0].erasure_refusal = {"problem": "role-too-small"}
     with synod.connect(url.replace("//", "//secret-1@")) as log:
-        log.append(1, streams="own", key="k")
+        assert not log.erase("own").found
 
 
 @pytest.mark.parametrize("is_fixed", [True, False])
@@ -236,7 +237,7 @@ def test_an_append_beyond_the_prefixes_is_refused_and_does_not_fail_its_neighbou
         async with synod.aio.connect(url, tokens=issuer.token) as log:
             with pytest.raises(synod.AuthError):
                 await log.append(0, streams="other", key=key)
-            assert sum(host.refusals for host in hosts) == (1 if key is None else len(hosts))
+            assert sum(host.refusals for host in hosts) == 1
             appends = [log.append(value, streams="other" if value == 2 else "own") for value in range(5)]
             assert isinstance((await asyncio.gather(*appends, return_exceptions=True))[2], synod.AuthError)
 

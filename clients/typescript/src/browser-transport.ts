@@ -19,9 +19,8 @@ export class BrowserTransport implements Transport {
     return 'browser';
   }
 
-  async request({ method, url, headers, body, signal, onSend }: HttpRequest): Promise<HttpAnswer> {
+  async request({ method, url, headers, body, signal }: HttpRequest): Promise<HttpAnswer> {
     const authorization = this.tokens.authorization();
-    onSend?.();
     try {
       const answer = await fetch(url, { method, headers: { ...headers, ...authorization }, body, signal });
       return { status: answer.status, body: await answer.text() };

@@ -7,8 +7,8 @@ import { pause, unlessAborted } from './signals.js';
 import type { Tokens } from './tokens.js';
 import type { Transport } from './transport.js';
 
-/** The kinds of calls. Each may need another host: a learner reads, and takes a POST only if it can forward it. */
-export type Door = 'read' | 'socket' | 'post';
+/** The kinds of calls. Each may need another host: a learner reads, and a client-service takes appends. */
+export type CallKind = 'read' | 'append';
 
 /** Every value that was acknowledged before the question lies in this log, at or before this instance. */
 export interface ReadIndex {
@@ -43,7 +43,7 @@ export function requireReached<P extends Paged>(page: P, point: ReadIndex): P {
 export class Cluster {
   /** The erasure mark of the latest page of a history or a state. */
   erasureMark: number | undefined;
-  readonly #preferred = new Map<Door, string>();
+  readonly #preferred = new Map<CallKind, string>();
   readonly #closed = new AbortController();
 
   constructor(
@@ -64,11 +64,11 @@ export class Cluster {
   }
 
   /** Makes a call at whichever host serves it, and again with a new token if a supplied token is refused. */
-  call<R>(door: Door, limits: Limits, attempt: Attempt<R>): Promise<R> {
-    return this.tokens.isSupplied ? this.#withRenewals(door, limits, attempt) : this.#callHosts(door, limits, attempt);
+  call<R>(kind: CallKind, limits: Limits, attempt: Attempt<R>): Promise<R> {
+    return this.tokens.isSupplied ? this.#withRenewals(kind, limits, attempt) : this.#callHosts(kind, limits, attempt);
   }
 
-  async #withRenewals<R>(door: Door, limits: Limits, attempt: Attempt<R>): Promise<R> {
+  async #withRenewals<R>(kind: CallKind, limits: Limits, attempt: Attempt<R>): Promise<R> {
     const { signal, deadline } = limits;
     const signals = [signal, this.closed];
     let next: string | undefined;
@@ -83,7 +83,7 @@ export class Cluster {
       try {
         await unlessAborted(signals, () => this.tokens.renew(triedAt));
         triedAt = performance.now();
-        const result = await this.#callHosts(door, limits, noting, next);
+        const result = await this.#callHosts(kind, limits, noting, next);
         this.tokens.onAccepted();
         return result;
       } catch (error) {
@@ -109,14 +109,14 @@ export class Cluster {
     }
   }
 
-  async #callHosts<R>(door: Door, limits: Limits, attempt: Attempt<R>, start = this.#preferred.get(door)): Promise<R> {
+  async #callHosts<R>(kind: CallKind, limits: Limits, attempt: Attempt<R>, start = this.#preferred.get(kind)): Promise<R> {
     const first = Math.max(0, this.origins.indexOf(start ?? ''));
     const order = [...this.origins.slice(first), ...this.origins.slice(0, first)];
-    const failover = new Failover(order, door === 'read' ? 'a learner' : 'a client-service', attempt, limits);
+    const failover = new Failover(order, kind === 'read' ? 'a learner' : 'a client-service', attempt, limits);
     const { result, origin, passed } = await failover.run(this.closed);
-    this.#preferred.set(door, origin);
+    this.#preferred.set(kind, origin);
     // Calls of the other kinds need not find out for themselves that a host hangs.
-    for (const other of ['read', 'socket', 'post'] as const) {
+    for (const other of ['read', 'append'] as const) {
       if (passed.includes(this.#preferred.get(other) ?? this.origins[0] ?? '')) this.#preferred.set(other, origin);
     }
     return result;

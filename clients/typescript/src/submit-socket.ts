@@ -56,9 +56,10 @@ export class SubmitSocket {
   /**
    * Sends an append under a number, and returns its outcome.
    *
+   * @param members the JSON of the frame's other members
    * @param onSend called just before the append leaves, and so may be written
    */
-  async submit(number: number, append: string, signal: AbortSignal, onSend: () => void): Promise<Place> {
+  async submit(number: number, members: string, signal: AbortSignal, onSend: () => void): Promise<Place> {
     const since = performance.now();
     let isWaiting = true;
     this.#waiting++;
@@ -76,8 +77,8 @@ export class SubmitSocket {
       if (signal.aborted || this.hasEnded) throw new Failure('unreachable', 'the WebSocket has ended');
       onSend();
       return await new Promise((resolve, reject) => {
-        this.#sent.set(number, { chars: append.length, resolve, reject });
-        socket.send(`{"number":${number},"append":${append}}`);
+        this.#sent.set(number, { chars: members.length, resolve, reject });
+        socket.send(`{"number":${number},${members}}`);
       });
     } finally {
       forget();

@@ -6,8 +6,8 @@ import {
 } from './errors.js';
 import type { Limits } from './failover.js';
 import { Position } from './position.js';
-import { bodyOf, Failure, KeyReusedError, LimitError } from './problems.js';
-import { type Place, SubmitSocket } from './submit-socket.js';
+import { Failure, KeyReusedError, LimitError } from './problems.js';
+import { SubmitSocket } from './submit-socket.js';
 
 /** Gets single appends into the log exactly once, by repeating each under one idempotency key until it is answered. */
 export class Submitter {
@@ -22,10 +22,11 @@ export class Submitter {
    * Returns the position of the append's first value.
    *
    * @param append the append's JSON
-   * @param key the caller's own key. The WebSocket cannot carry it, so such an append is a POST
+   * @param key the caller's own key, in place of the one that the append's number gives
    */
   async submit(append: string, key: string | undefined, limits: Limits): Promise<Position> {
     const number = ++this.#number;
+    const members = `${key === undefined ? '' : `"key":${JSON.stringify(key)},`}"append":${append}`;
     /** How many copies were sent and not refused. While there is one, the append may be written. */
     let copies = 0;
     /** A refusal that every copy gets. */
@@ -37,9 +38,7 @@ export class Submitter {
         copies++;
       };
       try {
-        const { logId, instance, index } = key === undefined
-          ? await this.#socketTo(origin).submit(number, append, signal, onSend)
-          : await this.#post(origin, append, key, signal, onSend);
+        const { logId, instance, index } = await this.#socketTo(origin).submit(number, members, signal, onSend);
         if (logId === undefined) throw new UnknownOutcomeError('the answer to the append names no log');
         if (typeof index !== 'number') throw new Failure('lost', 'the append is written, but its index is not known');
         return Position.of(logId, instance, index);
@@ -50,7 +49,7 @@ export class Submitter {
       }
     };
     try {
-      return await this.cluster.call(key === undefined ? 'socket' : 'post', limits, attempt);
+      return await this.cluster.call('append', limits, attempt);
     } catch (error) {
       if (error === verdict) throw error;
       if (copies > 0) throw unknownOutcome(error);
@@ -65,13 +64,6 @@ export class Submitter {
       this.#sockets.set(origin, socket);
     }
     return socket;
-  }
-
-  async #post(origin: string, body: string, key: string, signal: AbortSignal, onSend: () => void): Promise<Place> {
-    const headers = { 'Content-Type': 'application/json', 'Idempotency-Key': key };
-    const url = `${origin}/api/appends`;
-    const answer = await this.cluster.transport.request({ method: 'POST', url, headers, body, signal, onSend });
-    return bodyOf(answer) as Place;
   }
 
   close(): void {

@@ -4,8 +4,6 @@ export interface HttpRequest {
   readonly headers?: Record<string, string>;
   readonly body?: string;
   readonly signal: AbortSignal;
-  /** Called once the host may have the request. A request that ends before this has had no effect. */
-  readonly onSend?: () => void;
 }
 
 export interface HttpAnswer {

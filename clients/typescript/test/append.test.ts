@@ -106,7 +106,7 @@ test('a refusal by one host is no verdict while another host may have the append
   a.onAppend = () => ({ problem: 'unknown' });
   await assert.rejects(log.append(1), UnknownOutcomeError);
   b.token = 'another';
-  await assert.rejects(log.append(1, { key: 'k' }),
+  await assert.rejects((await open()).append(1, { key: 'k' }),
     (error) => error instanceof UnknownOutcomeError && error.cause instanceof AuthError);
 });
 

@@ -149,7 +149,7 @@ export class MockHost {
   pageValues = 1000;
   /** Takes the place of the log's answer to an append; undefined sends no answer. */
   onAppend: (write: () => Place | Refusal, append: Append) => object | undefined = (write) => write();
-  /** The appends that have arrived, at either door. */
+  /** The appends that have arrived. */
   readonly appends: Append[] = [];
   port = 0;
   readonly #sockets = new Set<Socket>();
@@ -174,8 +174,8 @@ export class MockHost {
       const keys = new URL(request.url ?? '', 'http://localhost').searchParams.get('keys') ?? '';
       this.#webSockets.handleUpgrade(request, socket, head, (webSocket) => {
         webSocket.on('error', () => undefined).on('message', (data: Buffer) => {
-          const { number, append } = JSON.parse(data.toString()) as { number: number; append: Append };
-          const outcome = this.#append(append, `${keys}:${number}`);
+          const { number, append, key } = JSON.parse(data.toString()) as { number: number; append: Append; key?: string };
+          const outcome = this.#append(append, key ?? `${keys}:${number}`);
           if (outcome) webSocket.send(JSON.stringify({ outcomes: [{ number, count: 1, ...outcome }] }));
         });
       });
@@ -206,7 +206,7 @@ export class MockHost {
 
   #refusalOf({ url = '', headers }: http.IncomingMessage): string | undefined {
     if (this.token !== undefined && headers.authorization !== `Bearer ${this.token}`) return 'wrong-token';
-    return this.roles.includes(/submit|appends/.test(url) ? 'client' : 'learner') ? undefined : 'not-found';
+    return this.roles.includes(url.includes('/submit') ? 'client' : 'learner') ? undefined : 'not-found';
   }
 
   async #serve(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
@@ -247,10 +247,6 @@ export class MockHost {
         return this.cutOffAt === undefined ? { log: this.log.id, instance: this.log.last } : undefined;
       case '/api/streams':
         return this.#streams(searchParams);
-      case '/api/appends': {
-        const body = Buffer.concat(await request.toArray() as Buffer[]).toString();
-        return this.#append(JSON.parse(body) as Append, String(request.headers['idempotency-key']));
-      }
       default: {
         const page = this.#page(searchParams, this.lagging?.last, this.lagging);
         if (!('values' in page)) return page;

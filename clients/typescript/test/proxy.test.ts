@@ -43,7 +43,7 @@ test('a balancer may ask a host that is cut off about an erasure', async (t) => 
 test('a 413 is final', async (t) => {
   const { own, log } = await proxied(t);
   own.push([413, '<html>']);
-  await assert.rejects(log.append(1, { key: 'k' }), { name: 'InvalidRequestError', message: /413/ });
+  await assert.rejects(log.consumer('c').position(), { name: 'InvalidRequestError', message: /413/ });
 });
 
 test('a proxy without WebSockets is named after one handshake', async (t) => {

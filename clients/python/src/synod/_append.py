@@ -91,6 +91,11 @@ class Encoded:
     def chars(self) -> int:
         return len(self.values) + len(self.rest)
 
+    @property
+    def is_plain(self) -> bool:
+        """Whether the append may share a batch, because it has no outcome and no key of its own."""
+        return not self.rest and self.key is None
+
 
 def append_json(values: str, rest: str) -> str:
     return f'{{"values":[{values}]{rest}}}'

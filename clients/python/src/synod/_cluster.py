@@ -92,9 +92,8 @@ class Cluster:
     async def get(self, host: str, path: str, query: Mapping[str, Any] | None = None) -> Any:
         return await self._call("GET", host, path, params=query)
 
-    async def post(self, host: str, path: str, body: str, key: str | None = None) -> Any:
-        headers = {"Content-Type": "application/json"} | ({} if key is None else {"Idempotency-Key": key})
-        return await self._call("POST", host, path, content=body, headers=headers)
+    async def post(self, host: str, path: str, body: str) -> Any:
+        return await self._call("POST", host, path, content=body, headers={"Content-Type": "application/json"})
 
     async def _call(self, method: str, host: str, path: str, **request: Any) -> Any:
         if self.is_closed:

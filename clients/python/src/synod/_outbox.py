@@ -1,6 +1,7 @@
 """Keeps appends until they have an outcome, and decides what is sent, sent again, or given up. It does no I/O."""
 
 import asyncio
+import json
 import math
 from collections import deque
 from collections.abc import Callable, Mapping
@@ -66,8 +67,7 @@ def final_error(error: SynodError, may_be_written: bool) -> SynodError:
 class Outbox:
     """The appends of `/ws/submit`, in the order of their calls.
 
-    Neighbours without conditions share a batch. The cluster remembers a bounded number of keys, so with a key for
-    each value a fast writer would make it forget, within seconds, the keys on which everybody's retries rely.
+    Neighbours without conditions and keys share a batch, because each key costs the learners an entry in their index.
     Only one such batch is under way, while the next one fills. A service may refuse a frame and take the following
     one, so a second batch could overtake the first.
     """
@@ -105,7 +105,7 @@ class Outbox:
         if len(self.in_flight) >= self._window:
             return None
         if len(self._batches) == len(self.in_flight):
-            if not self.waiting or (not self.waiting[0].append.rest and self._has_plain_batch()):
+            if not self.waiting or (self.waiting[0].append.is_plain and self._has_plain_batch()):
                 return None
             self._number += 1
             self._batches[self._number] = _Batch(self._gather())
@@ -118,20 +118,22 @@ class Outbox:
         batch.open_attempts += 1
         self.in_flight.add(number)
         values = ",".join([ticket.append.values for ticket in batch.tickets])
-        return f'{{"number":{number},"append":{append_json(values, batch.tickets[0].append.rest)}}}'
+        first = batch.tickets[0].append
+        key = "" if first.key is None else f'"key":{json.dumps(first.key)},'
+        return f'{{"number":{number},{key}"append":{append_json(values, first.rest)}}}'
 
     def _has_plain_batch(self) -> bool:
-        return any(not batch.tickets[0].append.rest for batch in self._batches.values())
+        return any(batch.tickets[0].append.is_plain for batch in self._batches.values())
 
     def _gather(self) -> list[Ticket]:
         tickets = [self.waiting.popleft()]
         first = tickets[0].append
         count, chars = first.count, len(first.values)
-        while self.waiting and not first.rest and len(tickets) < tickets[0].batch_tickets_max:
+        while self.waiting and first.is_plain and len(tickets) < tickets[0].batch_tickets_max:
             append = self.waiting[0].append
             count += append.count
             chars += len(append.values)
-            if append.rest or count > VALUES_MAX or chars > self._chars_max:
+            if not append.is_plain or count > VALUES_MAX or chars > self._chars_max:
                 break
             tickets.append(self.waiting.popleft())
         return tickets

@@ -7,25 +7,15 @@ from collections import deque
 from contextlib import suppress
 from time import monotonic
 
-from ._append import Encoded, append_json
+from ._append import Encoded
 from ._cluster import ClosedError, Cluster, cancel, logger
-from ._errors import (
-    ConflictError,
-    HostError,
-    InvalidRequestError,
-    SynodError,
-    UnavailableError,
-    UnknownOutcomeError,
-    placed,
-)
-from ._outbox import Outbox, Ticket, final_error
+from ._errors import ConflictError, InvalidRequestError, SynodError, UnavailableError, UnknownOutcomeError
+from ._outbox import Outbox, Ticket
 from ._pipeline import Pipeline
 from ._position import Position
 
 _APPENDS_MAX = 16_384
 _CHARS_MAX = 16 << 20
-_POSTS_MAX = 32
-_POST_HEDGE_SECONDS = 1.0
 _UNSEEN_FAILURES_MAX = 1_024
 _RESUME_SECONDS = 0.02
 """Lets a loop that shuts down close its generators, before a new connection begins others."""
@@ -47,8 +37,6 @@ class Writer:
         self._outbox = Outbox(self._settle)
         self._pipeline = Pipeline(cluster, self._outbox)
         self._pipeline_task: asyncio.Task[None] | None = None
-        self._posts: set[asyncio.Task[None]] = set()
-        self._post_turns = asyncio.Semaphore(_POSTS_MAX)
         self._room_turn = asyncio.Lock()
         self._settled = asyncio.Event()
         self._offered: deque[Ticket] = deque()
@@ -113,13 +101,10 @@ class Writer:
         ticket.deadline = self._cluster.clock.now() + self._cluster.timeout
         self._open[ticket] = None
         self._chars += ticket.append.chars
-        if ticket.append.key is not None:
-            self._start_post(ticket, ticket.append.key, open_attempts=0)
-        else:
-            self._outbox.waiting.append(ticket)
-            if self._pipeline_task is None:
-                self._start_pipeline()
-            self._pipeline.wake()
+        self._outbox.waiting.append(ticket)
+        if self._pipeline_task is None:
+            self._start_pipeline()
+        self._pipeline.wake()
         return ticket
 
     def _has_room(self) -> bool:
@@ -213,15 +198,12 @@ class Writer:
         """Goes on in the running loop. The former loop is halted for good, at any line."""
         self._loop = asyncio.get_running_loop()
         self._settled = asyncio.Event()
-        self._post_turns = asyncio.Semaphore(_POSTS_MAX)
         self._cluster.take_over()
         self._pipeline.take_over()
-        self._outbox.recover([ticket for ticket in self._open if ticket.append.key is None])
+        self._outbox.recover(list(self._open))
         self._start_pipeline()
         for ticket in self._open:
             ticket.settled = None
-            if ticket.append.key is not None and ticket.outcome is None:
-                self._start_post(ticket, ticket.append.key, open_attempts=1)
 
     def refuse_more(self) -> None:
         if not self.is_closing:
@@ -235,7 +217,7 @@ class Writer:
         self._outbox.give_up(math.inf, UnavailableError("the log was closed"))
         self._fail(list(self._open), UnknownOutcomeError("the log was closed before the append had an outcome"))
         self.report_abandoned()
-        await cancel([*self._posts, *filter(None, [self._pipeline_task])])
+        await cancel([*filter(None, [self._pipeline_task])])
 
     def _start_pipeline(self) -> None:
         def resume() -> None:
@@ -281,41 +263,3 @@ class Writer:
         for ticket in tickets:
             ticket.outcome = error
         self._settle(tickets)
-
-    def _start_post(self, ticket: Ticket, key: str, open_attempts: int) -> None:
-        def on_done(task: asyncio.Task[None]) -> None:
-            self._posts.discard(task)
-            if ticket.outcome is None:
-                self._start_post(ticket, key, open_attempts=1)
-
-        task = self._loop.create_task(self._post(ticket, key, open_attempts))
-        self._posts.add(task)
-        task.add_done_callback(on_done)
-
-    async def _post(self, ticket: Ticket, key: str, open_attempts: int) -> None:
-        """Writes an append under the caller's own key, for which a frame of `/ws/submit` has no place."""
-        body = append_json(ticket.append.values, ticket.append.rest)
-
-        async def attempt(host: str) -> Position:
-            nonlocal open_attempts
-            open_attempts += 1
-            try:
-                place = await self._cluster.post(host, "/api/appends", body, key)
-            except (HostError, SynodError) as error:
-                open_attempts -= isinstance(error, SynodError) or error.is_refusal
-                raise
-            return Position(*placed(place))
-
-        try:
-            async with self._post_turns:
-                seconds = ticket.deadline - self._cluster.clock.now()
-                ticket.outcome = await self._cluster.ask(
-                    "appends", attempt, seconds=seconds, hedge_seconds=_POST_HEDGE_SECONDS
-                )
-        except SynodError as error:
-            ticket.outcome = final_error(error, open_attempts > 0)
-        except Exception as error:
-            ticket.outcome = final_error(
-                UnavailableError(f"an answer was not understood: {error!r}"), open_attempts > 0
-            )
-        self._settle([ticket])

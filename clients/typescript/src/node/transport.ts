@@ -54,7 +54,7 @@ export class NodeTransport implements Transport {
   }
 
   #send(
-    { method, url, headers, body, signal, onSend = () => undefined }: HttpRequest,
+    { method, url, headers, body, signal }: HttpRequest,
     onAnswer: (answer: HttpAnswer) => void,
     onFailure: (failure: Failure) => void,
   ): http.ClientRequest {
@@ -66,7 +66,6 @@ export class NodeTransport implements Transport {
       answer.on('error', (error) => onFailure(new Failure('lost', `the answer broke off: ${error.message}`)));
       answer.on('end', () => onAnswer({ status: answer.statusCode ?? 0, body: Buffer.concat(chunks).toString() }));
     });
-    request.on('socket', (socket) => socket.connecting ? socket.once('connect', onSend) : onSend());
     request.on('error', (error) => onFailure(failureOf(error, request)));
     request.on('close', onAbort(signal, () => request.destroy(new Error('no answer'))));
     return request.end(body);

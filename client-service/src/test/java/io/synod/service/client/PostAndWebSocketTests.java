@@ -22,6 +22,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 import org.springframework.test.annotation.DirtiesContext;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** {@code POST /api/appends} and {@code /ws/submit} of one service, over real connections, to a replica in memory. */
@@ -61,18 +62,35 @@ class PostAndWebSocketTests {
         long since = new JsonMapper().readTree(opening).path("instance").asLong() + 1;
         CompletableFuture<HttpResponse<String>> alice;
         CompletableFuture<String> bob;
+        long taken = cluster.taken();
         cluster.host().pause();
         try {
             alice = post("/api/appends", claim("alice", since));
-            awaitTaken(2);
+            awaitTaken(taken + 1);
             bob = send("{\"number\":1,\"append\":" + claim("bob", since) + "}");
-            awaitTaken(3);
+            awaitTaken(taken + 2);
         } finally {
             cluster.host().resume();
         }
         assertThat(alice.get().statusCode()).isEqualTo(201);
         assertThat(bob.get()).contains("conflict").doesNotContain("\"index\"");
-        assertThat(cluster.values()).containsExactly("alice");
+        assertThat(cluster.values()).containsOnlyOnce("alice").doesNotContain("bob");
+    }
+
+    @Test
+    void aFrameAndARequestRepeatEachOtherUnderOneKey() throws Exception {
+        String append = "{\"values\":[{\"value\":\"paid\"}]}";
+        String frame = "{\"number\":1,\"key\":\"%s\",\"append\":%s}";
+        JsonNode first = new JsonMapper().readTree(send(frame.formatted("order-7", append)).get()).at("/outcomes/0");
+        JsonNode repeat = new JsonMapper().readTree(http.send(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/appends"))
+                        .header("Idempotency-Key", "order-7").POST(HttpRequest.BodyPublishers.ofString(append)).build(),
+                HttpResponse.BodyHandlers.ofString()).body());
+
+        assertThat(repeat.path("instance").asLong()).isPositive().isEqualTo(first.path("instance").asLong());
+        assertThat(send(frame.formatted("order-7", append.replace("paid", "other"))).get())
+                .contains("key-of-another-value", "was used for another value");
+        assertThat(send(frame.formatted("no key", append)).get()).contains("bad-idempotency-key", "'no key'");
     }
 
     private static String claim(String name, long since) {
@@ -82,7 +100,7 @@ class PostAndWebSocketTests {
     }
 
     /** Each question waits for a round of the client's loop. An append that joined another would never be taken. */
-    private void awaitTaken(int count) {
+    private void awaitTaken(long count) {
         while (cluster.taken() < count) {
             Thread.onSpinWait();
         }

@@ -27,7 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
  * Text frames of {@code /ws/submit}: {@code {"number":1,"values":["a","b"]}} from the client, with
  * {@code "encoding":"base64"} for bytes that are no text, and {@code
  * {"outcomes":[{"number":1,"count":2,"instance":42,"index":7,"logId":"0a0b0c0d0e0f1011"}]}} to it. A frame may also
- * have {@code streams} and {@code headers} for all its values, or an {@code append} in their place.
+ * have {@code streams} and {@code headers} for all its values, or an {@code append} in their place, which may
+ * have a {@code key}.
  */
 final class JsonSubmitFormat implements SubmitFormat {
 
@@ -44,6 +45,7 @@ final class JsonSubmitFormat implements SubmitFormat {
             long number = -1;
             @Nullable List<String> values = null;
             boolean base64 = false;
+            @Nullable String key = null;
             ObjectNode more = JsonMapper.shared().createObjectNode();
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
                 String name = json.currentName();
@@ -54,6 +56,8 @@ final class JsonSubmitFormat implements SubmitFormat {
                     values = JsonTrees.once(name, values, texts(json));
                 } else if (name.equals("encoding") && json.getString().equals("base64")) {
                     base64 = true;
+                } else if (name.equals("key") && value == JsonToken.VALUE_STRING) {
+                    key = JsonTrees.once(name, key, json.getString());
                 } else if (name.equals("streams") || name.equals("headers") || name.equals("append")) {
                     more.set(name, JsonTrees.once(name, more.get(name), JsonTrees.read(json)));
                 } else {
@@ -62,7 +66,10 @@ final class JsonSubmitFormat implements SubmitFormat {
             }
             if (values == null && !base64 && more.size() == 1 && more.has("append") && number >= 0
                     && json.nextToken() == null) {
-                return new SubmitFrame.Append(number, AppendRequest.of(more.path("append")));
+                return new SubmitFrame.Append(number, AppendRequest.of(more.path("append")), key);
+            }
+            if (key != null && !more.has("append")) {
+                throw new BadFrameException("only an append has a key; values get theirs by the parameter keys");
             }
             if (values == null || more.has("append") || number < 0 || json.nextToken() != null) {
                 throw new BadFrameException(
@@ -136,6 +143,8 @@ final class JsonSubmitFormat implements SubmitFormat {
             members.put("problem", run.status().word());
             if (run.status() == OutcomeRun.Status.TOO_LARGE) {
                 members.put("detail", TOO_LARGE);
+            } else if (run.status() == OutcomeRun.Status.KEY_OF_ANOTHER_VALUE) {
+                members.put("detail", "This idempotency key was used for another value, or by a different call.");
             }
         }
         return members;

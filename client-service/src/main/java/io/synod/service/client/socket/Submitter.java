@@ -5,6 +5,7 @@ import io.synod.boot.http.SocketTokens;
 import io.synod.boot.submit.AppendRequest;
 import io.synod.node.access.Rights;
 import io.synod.node.access.TokenWatch;
+import io.synod.node.api.IdempotencyKeyHeader;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.subscription.EndingWebSocket;
 import io.synod.node.sharing.Pool;
@@ -150,7 +151,7 @@ final class Submitter implements EndingWebSocket {
         format = answers;
         switch (frame) {
             case SubmitFrame.Values(ValueBatch batch, Labels labels) -> submit(batch, labels);
-            case SubmitFrame.Append(long number, AppendRequest request) -> append(number, request);
+            case SubmitFrame.Append append -> append(append.number(), append.request(), append.key());
         }
     }
 
@@ -164,13 +165,14 @@ final class Submitter implements EndingWebSocket {
         }
     }
 
-    private void append(long number, AppendRequest request) throws InterruptedException {
+    private void append(long number, AppendRequest request, @Nullable String ownKey) throws InterruptedException {
         try {
-            AtomicAppend append = request.toAppend(keys != null);
+            Bytes key = ownKey != null ? IdempotencyKeyHeader.key(ownKey) : keys == null ? null : key(keys, number);
+            AtomicAppend append = request.toAppend(key != null);
             rights.requireAppend(append);
             share.admitAppend(append);
             if (enter(1)) {
-                submitters.append(append, keys == null ? null : rights.keyFor(key(keys, number), append), request.log(),
+                submitters.append(append, key == null ? null : rights.keyFor(key, append), request.log(),
                         outcome -> outcomes.add(OutcomeRun.of(number, outcome)), room);
             }
         } catch (IllegalArgumentException e) {

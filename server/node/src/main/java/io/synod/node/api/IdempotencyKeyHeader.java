@@ -33,9 +33,12 @@ public final class IdempotencyKeyHeader {
             return keys.getFirst();
         }
         String wrong = keys.size() == 1 ? "is '" + shown(keys.getFirst()) + "'" : "is given " + keys.size() + " times";
-        throw new ProblemException(HttpURLConnection.HTTP_BAD_REQUEST, ProblemType.BAD_IDEMPOTENCY_KEY,
-                NAME + " " + wrong + "; must be one header of 1 to " + ProtocolLimits.KEY_BYTES_MAX
-                        + " characters of printable ASCII, without spaces");
+        throw refusal(NAME + " " + wrong + "; must be one header of");
+    }
+
+    private static ProblemException refusal(String beginning) {
+        return new ProblemException(HttpURLConnection.HTTP_BAD_REQUEST, ProblemType.BAD_IDEMPOTENCY_KEY,
+                beginning + " 1 to " + ProtocolLimits.KEY_BYTES_MAX + " characters of printable ASCII, without spaces");
     }
 
     private static boolean isKey(String header) {
@@ -65,8 +68,20 @@ public final class IdempotencyKeyHeader {
      */
     public static @Nullable Bytes key(Exchange exchange) {
         String header = of(exchange);
-        if (header == null || !isQuoted(header)) {
-            return header == null ? null : Bytes.ofUtf8(header);
+        return header == null ? null : key(header);
+    }
+
+    /**
+     * Returns the key that a header with this text would give, so that a frame and a request repeat each other.
+     *
+     * @throws ProblemException if the key is not allowed
+     */
+    public static Bytes key(String header) {
+        if (!isKey(header)) {
+            throw refusal("the key is '" + shown(header) + "'; must have");
+        }
+        if (!isQuoted(header)) {
+            return Bytes.ofUtf8(header);
         }
         Bytes key = Bytes.ofUtf8(unquoted(header));
         // A key that is too long with its quotes can stand in no log with them, so it needs no mark.

@@ -101,7 +101,9 @@ public final class JsonSchemas {
 
     /** Submits an append under one number. */
     @JsonDoc(keywords = CLOSED)
-    public record AppendToSubmit(@JsonDoc(value = NUMBER, keywords = "'minimum':0") long number, Append append) {}
+    @OmitsNull
+    public record AppendToSubmit(@JsonDoc(value = NUMBER, keywords = "'minimum':0") long number, Append append,
+            @JsonDoc("The append's Idempotency-Key, in place of KEYS:NUMBER") @Nullable String key) {}
 
     /** A text frame that {@link SubmitApi#WEB_SOCKET} sends. */
     @JsonDoc(name = "OutcomesFrame")
