@@ -9,6 +9,7 @@ import io.synod.answer.RetentionStatus;
 import io.synod.cluster.RetentionLimits;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.PositionGoneException;
+import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.reading.ReadProblems;
 import io.synod.protocol.NodeType;
 import java.io.ByteArrayInputStream;
@@ -76,6 +77,19 @@ class DroppedBeginningTests {
             assertThat(caughtUp(cluster, FIRST).log().first()).isEqualTo(41);
             assertThat(caughtUp(cluster, FIRST).retention().set(new RetentionLimits(null, null, 9_000L), true)
                     .droppedBefore()).isEqualTo(41);
+        }
+    }
+
+    @Test
+    void aCopyThatIsCutBeforeItsOldestSnapshotNamesWhereALogCanContinue() throws Exception {
+        try (InProcessCluster cluster = cluster(1)) {
+            cluster.submit(100);
+            var _ = caughtUp(cluster, FIRST).retention().dropBefore(41, true);
+            awaitFirst(cluster, FIRST, 41);
+            cluster.stop(FIRST);
+
+            assertThatThrownBy(() -> CopyCheck.stateAfter(directory.resolve(FIRST + "/learner"), 50))
+                    .hasMessageContaining("at the earliest, where its oldest snapshot is");
         }
     }
 

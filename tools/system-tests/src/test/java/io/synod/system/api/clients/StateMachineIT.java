@@ -62,10 +62,6 @@ class StateMachineIT {
                     .contains("the checkpoint 'kv' at instance " + (begins - 1));
             cluster.synod().run("backup", "backup").requireOk();
             cluster.synod().run("status").requireOk();
-            Synod.Result early = cluster.synod().run("restore", "backup", "--data", "restored", "--port-offset",
-                    Integer.toString(ProcessCluster.freeOffset()), "--at", Long.toString(begins));
-            assertThat(early.err()).contains("at the earliest").doesNotContain("damaged");
-            assertThat(early.exit()).isEqualTo(2);
         }
     }
 }
