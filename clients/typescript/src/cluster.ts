@@ -109,7 +109,9 @@ export class Cluster {
     }
   }
 
-  async #callHosts<R>(kind: CallKind, limits: Limits, attempt: Attempt<R>, start = this.#preferred.get(kind)): Promise<R> {
+  async #callHosts<R>(
+    kind: CallKind, limits: Limits, attempt: Attempt<R>, start = this.#preferred.get(kind),
+  ): Promise<R> {
     const first = Math.max(0, this.origins.indexOf(start ?? ''));
     const order = [...this.origins.slice(first), ...this.origins.slice(0, first)];
     const failover = new Failover(order, kind === 'read' ? 'a learner' : 'a client-service', attempt, limits);

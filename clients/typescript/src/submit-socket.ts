@@ -23,6 +23,7 @@ interface Sent {
   reject(error: Error): void;
 }
 
+const FRAME_NOT_UNDERSTOOD = 1007;
 const FRAME_TOO_LONG = 1009;
 /** Every service takes a frame of this length. */
 const FRAME_CHARS_SAFE = 64 << 10;
@@ -111,6 +112,11 @@ export class SubmitSocket {
       if (longest !== undefined && longest.chars > FRAME_CHARS_SAFE) {
         longest.reject(new LimitError(`the append is too large (paxos.limits.value-bytes-max): ${reason}`));
       }
+    }
+    if (code === FRAME_NOT_UNDERSTOOD) {
+      // The service has answered all frames before the one that it refuses.
+      const [oldest] = this.#sent.values();
+      oldest?.reject(new LimitError(`the service refuses the append, and may be older than this client: ${reason}`));
     }
     this.close(`the WebSocket was closed with ${code} ${reason}`.trim());
   }

@@ -99,6 +99,13 @@ test('a hung host is left after a second, and later calls avoid it', async (t) =
   assert.deepEqual(mock.values, range(6));
 });
 
+test('a frame that the service does not understand is refused at once', async (t) => {
+  const { mock, a, b, open } = await mockCluster(t);
+  a.takesKeys = b.takesKeys = false;
+  await assert.rejects((await open()).append(1, { key: 'k' }), { name: 'InvalidRequestError', message: /older/ });
+  assert.deepEqual(mock.values, []);
+});
+
 test('a refusal by one host is no verdict while another host may have the append', async (t) => {
   const { a, b, open } = await mockCluster(t);
   const log = await open();

@@ -15,6 +15,7 @@ export interface Append {
   log?: string;
   erasureMark?: number;
 }
+interface Frame { number: number; append: Append; key?: string }
 interface Erase { stream: string; upTo?: string }
 type Refusal = { problem: string } & Record<string, unknown>;
 
@@ -143,6 +144,8 @@ export class MockHost {
   offersMark = true;
   /** If present, the pages that are not linearizable come from this log. */
   lagging: MockLog | undefined;
+  /** A service of 0.7.0 takes no key in a frame. */
+  takesKeys = true;
   first = 1;
   /** The next reads of values are refused with these problems. */
   readRefusals: Refusal[] = [];
@@ -174,7 +177,11 @@ export class MockHost {
       const keys = new URL(request.url ?? '', 'http://localhost').searchParams.get('keys') ?? '';
       this.#webSockets.handleUpgrade(request, socket, head, (webSocket) => {
         webSocket.on('error', () => undefined).on('message', (data: Buffer) => {
-          const { number, append, key } = JSON.parse(data.toString()) as { number: number; append: Append; key?: string };
+          const { number, append, key } = JSON.parse(data.toString()) as Frame;
+          if (key !== undefined && !this.takesKeys) {
+            webSocket.close(1007, "'key' is not understood");
+            return;
+          }
           const outcome = this.#append(append, key ?? `${keys}:${number}`);
           if (outcome) webSocket.send(JSON.stringify({ outcomes: [{ number, count: 1, ...outcome }] }));
         });
