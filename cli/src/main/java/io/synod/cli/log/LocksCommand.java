@@ -65,7 +65,7 @@ public final class LocksCommand extends Subcommand {
         if (!objects.contains(set)) {
             throw new CommandFailure(ExitStatus.FAILED, ControlCharacters.escape("no set of locks named '" + set
                     + "' has a snapshot; "
-                    + (objects.isEmpty() ? "no object has one, as when the learners have no disks"
+                    + (objects.isEmpty() ? "either nobody has used it, or the learners have no disks"
                             : "the objects are " + String.join(", ", objects))));
         }
     }
