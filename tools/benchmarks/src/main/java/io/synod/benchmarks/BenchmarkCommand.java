@@ -13,6 +13,7 @@ import io.synod.benchmarks.events.EventsBenchmark;
 import io.synod.benchmarks.events.ProjectionBenchmark;
 import io.synod.benchmarks.harness.Point;
 import io.synod.benchmarks.harness.Span;
+import io.synod.benchmarks.interfaces.InterfacesBenchmark;
 import io.synod.benchmarks.storage.ErasureBenchmark;
 import io.synod.benchmarks.storage.HealingBenchmark;
 import io.synod.benchmarks.storage.ScaleBenchmark;
@@ -44,7 +45,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
                 ErasureBenchmark.class, ScrubCostBenchmark.class, HealingBenchmark.class, LimitsBenchmark.class,
                 ProfileBenchmark.class, FiguresBenchmark.class, KeyCostBenchmark.class, StoreReadsBenchmark.class,
                 ScaleBenchmark.class, IdleBenchmark.class, SoakBenchmark.class, SicknessBenchmark.class,
-                RoundTripsBenchmark.class
+                RoundTripsBenchmark.class, InterfacesBenchmark.class
         })
 public final class BenchmarkCommand {
 
