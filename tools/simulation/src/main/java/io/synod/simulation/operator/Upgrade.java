@@ -81,11 +81,14 @@ public final class Upgrade {
     }
 
     private void restartNext() {
-        if (around.faulty().isOver()) {
-            return;
-        }
         List<Host> old = victim.hosts().stream().filter(host -> !installed.get(host.index())).toList();
-        if (!old.isEmpty()) {
+        if (around.faulty().isOver()) {
+            if (old.isEmpty() || around.checker().level() >= Levels.BOUND) {
+                return;
+            }
+            // Appends wait below that level (rule T12), and a leader of the old build needs an order to raise it.
+            members.raiseLevel(Levels.FLOOR);
+        } else if (!old.isEmpty()) {
             restart(random.oneOf(old), true);
         } else if (around.options().cluster().learnerMemory()) {
             members.raiseLevel(Levels.FLOOR);
