@@ -341,7 +341,7 @@ class LimitedTokenTests {
         assertThat(Stream.of(taken.getAnnotation(JsonDoc.class).oneOf())
                 .flatMap(frame -> Stream.of(frame.getRecordComponents())))
                 .as("a new member of a frame needs a probe here").extracting(member -> member.getName())
-                .containsOnly("number", "values", "encoding", "streams", "headers", "append");
+                .containsOnly("number", "values", "encoding", "streams", "headers", "append", "key");
         List<Bytes> raw = new ArrayList<>(foreignQuestions("binary"));
         raw.add(Bytes.wrap(ObjectLayout.head("secret", false)));
         raw.add(new Labels(List.of("secret"), Map.of()).attachTo(Bytes.EMPTY));
@@ -349,6 +349,7 @@ class LimitedTokenTests {
                 "'encoding':'base64','values':['" + Base64.getEncoder().encodeToString(raw.getLast().toByteArray())
                         + "']"));
         foreignAppends("frame").forEach(append -> texts.add("'append':" + append));
+        texts.add("'key':'probe','append':{'values':[{'value':'v','streams':['secret']}]}");
         for (String token : List.of(OTHER, OWNER)) {
             Frames frames = new Frames();
             WebSocket socket = replica.open(door.port, token, "/ws/submit?keys=probe", frames);
