@@ -97,6 +97,10 @@ public final class MembersOperator implements ChangeRequest.Listener {
             if (proposer == null || !host.isUp() || (request != null && request.isOpen())) {
                 continue;
             }
+            // A leader of a former log that has just woken up shows members that tell nothing about the present log.
+            if (!host.node().memberships().logId().equals(around.checker().logId())) {
+                continue;
+            }
             MembersView view = proposer.members(host.localNanos());
             MembershipChange change = view.leads() && view.waitsFor() == null ? changes.apply(view) : null;
             if (change != null) {
