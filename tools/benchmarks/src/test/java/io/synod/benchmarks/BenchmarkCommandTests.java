@@ -28,6 +28,8 @@ class BenchmarkCommandTests {
             events --transport tcp                    | tcp
             events --memory                           | PostgreSQL is durable
             projection --events 0                     | --events
+            interfaces --through rust                 | rust
+            interfaces --turns 6                      | --turns
             networks --on moon                        | moon
             soak --minutes 2 --every 3                | --every
             sickness kafka                            | no such system: kafka
