@@ -39,9 +39,8 @@ final class AggregateCall<S, T> {
     private final Log<T> log;
     private final List<String> streams;
     private final @Nullable CallKey key;
-    /** The next three fields change only when the aggregate's trial ends. */
+    /** The next two fields change only when the aggregate's trial ends. */
     private Aggregate.Shared<S, T> shared;
-    private AggregateMachine<S, Thread> machine;
     private AggregateMachine<S, Thread>.Command command;
 
     /** Lets one command of the stream at a time read and decide. */
@@ -58,9 +57,12 @@ final class AggregateCall<S, T> {
         this.streams = List.of(stream);
         this.key = key;
         this.shared = aggregate.shared(stream);
-        this.machine = shared.machine();
         this.command =
-                machine.call(Thread.currentThread(), key == null ? null : key.text, prefersRead, System.nanoTime());
+                machine().call(Thread.currentThread(), key == null ? null : key.text, prefersRead, System.nanoTime());
+    }
+
+    private AggregateMachine<S, Thread> machine() {
+        return shared.machine();
     }
 
     /** No append will confirm the state, so a quorum is asked at once. */
@@ -106,10 +108,10 @@ final class AggregateCall<S, T> {
         try {
             while (true) {
                 AggregateMachine.Step<S> step;
-                synchronized (machine) {
-                    step = machine.next(command, log.updates().seen().mark(), System.nanoTime());
+                synchronized (machine()) {
+                    step = machine().next(command, log.updates().seen().mark(), System.nanoTime());
                     if (permit != null) {
-                        machine.borrow(step);
+                        machine().borrow(step);
                     }
                 }
                 if (step instanceof AggregateMachine.Repeat<S> repeat) {
@@ -123,7 +125,7 @@ final class AggregateCall<S, T> {
             }
         } catch (InterruptedException e) {
             AtomicBoolean mayBeWritten = new AtomicBoolean();
-            tell(now -> mayBeWritten.set(machine.abandon(command, now)));
+            tell(now -> mayBeWritten.set(machine().abandon(command, now)));
             Thread.currentThread().interrupt();
             String text = "interrupted while updating " + streams;
             throw mayBeWritten.get() ? new UnknownOutcomeException(text + "; the append may be in the log")
@@ -159,8 +161,7 @@ final class AggregateCall<S, T> {
     private void foldInPlace() {
         aggregate.endTrial();
         shared = aggregate.shared(streams.getFirst());
-        machine = shared.machine();
-        command = machine.call(Thread.currentThread(), key == null ? null : key.text, false, System.nanoTime());
+        command = machine().call(Thread.currentThread(), key == null ? null : key.text, false, System.nanoTime());
     }
 
     private void closePermit() {
@@ -172,9 +173,9 @@ final class AggregateCall<S, T> {
 
     private void tell(LongConsumer input) {
         List<Thread> woken = new ArrayList<>();
-        synchronized (machine) {
+        synchronized (machine()) {
             input.accept(System.nanoTime());
-            for (Thread next = machine.nextWoken(); next != null; next = machine.nextWoken()) {
+            for (Thread next = machine().nextWoken(); next != null; next = machine().nextWoken()) {
                 woken.add(next);
             }
         }
@@ -200,7 +201,7 @@ final class AggregateCall<S, T> {
                 throw ((LogGoneException) SynodException.of(e)).suggesting("LogStream.updateRetained");
             }
             command.confirmFirst();
-            tell(machine::forget);
+            tell(machine()::forget);
             return;
         } catch (InterruptedException | Failure e) {
             shared.unfinished().set(read);
@@ -213,16 +214,16 @@ final class AggregateCall<S, T> {
         // Not even a failure of the fold counts if an erased event may have caused it.
         if (read.run().hasFailed() && !read.step().isLinearizable()) {
             command.confirmFirst();
-            tell(machine::forget);
+            tell(machine()::forget);
         } else if ((continues && end.mayPassErasure()) || isLossNew(read.step().after(), end)) {
-            tell(machine::forget);
+            tell(machine()::forget);
         } else if (read.run().hasFailed() && isRefused(end.hasOmittedErased())) {
             // The fold may have failed only because it has missed an event.
             throw erased();
         } else {
             S state = read.run().state();
             if (mayKeep(state)) {
-                tell(now -> machine.onRead(read.step(), state, read.run().keys, end, now));
+                tell(now -> machine().onRead(read.step(), state, read.run().keys, end, now));
             } else {
                 foldInPlace();
             }
@@ -248,9 +249,9 @@ final class AggregateCall<S, T> {
         Fold.Run<S, T> run = new Fold.Run<>(shared.fold(), streams.getFirst(), own.after());
         run.fold(own.after().log(), own.first(), own.append());
         if (run.hasFailed()) {
-            tell(machine::forget);
+            tell(machine()::forget);
         } else if (mayKeep(run.state())) {
-            tell(now -> machine.onFolded(own, run.state(), run.keys, now));
+            tell(now -> machine().onFolded(own, run.state(), run.keys, now));
         } else {
             foldInPlace();
         }
@@ -284,7 +285,7 @@ final class AggregateCall<S, T> {
         }
         AtomicAppend append = encoded;
         S after = folded;
-        tell(now -> machine.onDecided(command, on, append, after, now));
+        tell(now -> machine().onDecided(command, on, append, after, now));
         closePermit();
     }
 
@@ -326,7 +327,7 @@ final class AggregateCall<S, T> {
         Position since = Position.of(send.basis().log(), next.instance(), next.index());
         log.send(decided.ifUnchanged(streams.getFirst(), since), send.append(), outcome -> {
             log.updates().seen().note(outcome);
-            tell(now -> machine.onOutcome(command, outcome, now));
+            tell(now -> machine().onOutcome(command, outcome, now));
         });
     }
 
