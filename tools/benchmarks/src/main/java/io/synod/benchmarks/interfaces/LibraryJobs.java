@@ -106,13 +106,12 @@ public final class LibraryJobs extends JobProgram {
 
     private long consume(String stream, int items) {
         AtomicLong got = new AtomicLong();
-        try (LogConsumer<String> consumer = log.consumer("java").streams(stream)) {
-            consumer.forEach(_ -> {
-                if (got.incrementAndGet() == items) {
-                    consumer.close();
-                }
-            });
-        }
+        LogConsumer<String> consumer = log.consumer("java").streams(stream);
+        consumer.forEach(_ -> {
+            if (got.incrementAndGet() == items) {
+                consumer.close();
+            }
+        });
         log.consumer("java").delete();
         return got.get();
     }
