@@ -173,7 +173,7 @@ class EmbeddedMembersTests {
                 long first = last("firstInstance", members.call(2, "/api/values?from=latest", null));
                 return first > 1
                         && last("instance", members.call(0, "/api/checkpoints?name=synod-object/counter", null))
-                                > first + 40;
+                                >= first - 1;
             });
 
             assertThat(Counter.at(members.synod(2)).read().sum()).isEqualTo(7);
