@@ -31,19 +31,19 @@ public record AggregateEvent<T>(String stream, Position position, List<String> s
     }
 
     @Override
-    public boolean equals(@Nullable Object other) {
+    public final boolean equals(@Nullable Object other) {
         return other instanceof AggregateEvent<?> event && position().equals(event.position())
                 && stream.equals(event.stream) && streams.equals(event.streams) && headers.equals(event.headers)
                 && Objects.equals(value, event.value);
     }
 
     @Override
-    public int hashCode() {
+    public final int hashCode() {
         return Objects.hash(stream, position(), streams, headers, value);
     }
 
     @Override
-    public String toString() {
+    public final String toString() {
         return "AggregateEvent[stream=" + stream + ", position=" + position() + ", streams=" + streams + ", headers="
                 + headers + ", value=" + value + "]";
     }
