@@ -210,7 +210,7 @@ class OpenApiIT {
                 .path("values");
         assertThat(values).hasSize(3);
         assertThat(values.findValues("time")).hasSize(3);
-        assertThat(call(200, "GET /api/values?stream=seat-7&header=type:Booked", "").path("values")).hasSize(1);
+        assertThat(call(200, "GET /api/values?stream=seat-7&header=type:Cancelled", "").path("values")).hasSize(1);
         call(200, "GET /api/values?from=2020-01-01T00:00:00Z&wait=1&log=" + position.path("log").asString() + "&client="
                 + values.path(0).path("session").asString(), "");
         HttpResponse<String> lines = send("GET /api/values?from=1&follow=true&to=" + position.path("instance").asLong(),
@@ -233,7 +233,7 @@ class OpenApiIT {
         values.await("\"next\"");
         values.end();
         Frames filtered = open("GET /ws/values?from=1&header=type:Cancelled&ticket=" + ticket());
-        filtered.await("cancelled");
+        filtered.await("Cancelled");
         filtered.end();
     }
 
