@@ -140,10 +140,8 @@ public final class ValuePlaces {
             if (!span.describes(instance, millis, body)) {
                 return null;
             }
-            if (span.firstIndex() + span.count() > nextIndex) {
-                runs.add(span.runFrom(nextIndex, body));
-                nextIndex = span.firstIndex() + span.count();
-            }
+            span.addRunsFrom(nextIndex, body, runs);
+            nextIndex = Math.max(nextIndex, span.firstIndex() + span.count());
         }
         return areKnown() ? new Delivered(instance, new EntryWriter(0).timestamp(millis).take(), runs) : null;
     }

@@ -48,6 +48,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -242,6 +243,21 @@ class PartialReadsTests implements LogSources {
 
         assertThat(wholeReads).isEmpty();
         assertThat(partialReads).map(bytes -> bytes / 220).containsExactly(11, 1);
+    }
+
+    @Test
+    void t22TheValuesOfAnAppendHaveOnePlace() throws InterruptedException {
+        // An entry of the index has room for fewer places than this append has values.
+        List<AtomicAppend.Value> values = Collections.nCopies(50,
+                new AtomicAppend.Value(new Labels(List.of("ann"), Map.of()), Bytes.wrap(new byte[100])));
+        decide(new EntryWriter(0).keyedValue(SESSIONS.getFirst(), numbers[0]++, AtomicAppend.STAND_IN_KEY,
+                AtomicAppend.of(false, values, List.of(), List.of()).toBytes()));
+        writeAnn(0);
+
+        assertThat(read(false, 1_000, "ann")).hasSize(50).extracting(Value::number).containsOnly(1L);
+
+        assertThat(wholeReads).isEmpty();
+        assertThat(partialReads).hasSize(1);
     }
 
     private void flipBitIn(String text) throws IOException {
