@@ -58,8 +58,9 @@ record PeerInput(boolean catchesUp, Decisions decisions, Delivery delivery) {
         return progress(takesFromPeers(decisions.logId()));
     }
 
+    /** Instances that were delivered without a log's id would be served and stored as those of any log. */
     private boolean takesFromPeers(LogId theirs) {
-        return catchesUp && decisions.isRunning() && theirs.equals(decisions.logId());
+        return catchesUp && decisions.isRunning() && theirs.isKnown() && theirs.equals(decisions.logId());
     }
 
     private CatchUpProgress progress(boolean accepted) {

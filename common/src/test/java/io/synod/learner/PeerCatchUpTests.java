@@ -6,6 +6,7 @@ import io.synod.learner.setup.LearnerRecovery;
 import io.synod.learner.setup.LearnerRules;
 import io.synod.learner.setup.LearnerSettings;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.LogId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,22 @@ class PeerCatchUpTests {
         harness.service(effects -> assertThat(
                 harness.learner().learn(LearnerHarness.LOG, 1, List.of(decided), harness.now, effects).accepted())
                 .isTrue());
+        assertThat(harness.deliveredInstances()).containsExactly(1L);
+    }
+
+    /** After a recovery, a learner that went back to nothing has a remnant before acceptors have named the log. */
+    @Test
+    void nothingIsTakenBeforeTheLogIsKnown() {
+        LearnerHarness harness =
+                new LearnerHarness(SETTINGS, LearnerRecovery.empty(LearnerHarness.STORE), new LearnerRules()).start();
+        List<Bytes> batches = List.of(Batches.batch().genesis(10, 10, 1_000).bytes());
+
+        harness.service(effects -> assertThat(
+                harness.learner().learn(LogId.UNKNOWN, 1, batches, harness.now, effects).accepted()).isFalse());
+
+        assertThat(harness.deliveredInstances()).isEmpty();
+        harness.register(0).service(effects -> assertThat(
+                harness.learner().learn(LearnerHarness.LOG, 1, batches, harness.now, effects).accepted()).isTrue());
         assertThat(harness.deliveredInstances()).containsExactly(1L);
     }
 }
