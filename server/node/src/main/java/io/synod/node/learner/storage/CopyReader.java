@@ -163,7 +163,8 @@ public final class CopyReader implements AutoCloseable {
      */
     public synchronized @Nullable LearnerSnapshot snapshotToBeginAt() throws IOException {
         NavigableSet<Long> shared = loaded.snapshots().headMap(last, true).navigableKeySet();
-        long erased = erasedThrough();
+        // The note of an erasure is durable before its instance, so the note may lie behind the last instance.
+        long erased = Math.min(erasedThrough(), last);
         for (long instance : isClosed ? List.<Long>of() : Stream
                 .concat(shared.headSet(erased, true).reversed().stream(), shared.tailSet(erased, false).stream())
                 .toList()) {

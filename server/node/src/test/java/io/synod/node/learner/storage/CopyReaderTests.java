@@ -1,6 +1,7 @@
 package io.synod.node.learner.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.learner.output.Delivered;
@@ -57,6 +58,23 @@ class CopyReaderTests {
     void anUnfinishedErasureIsCarriedOutNeitherInAPartNorInASnapshot() throws IOException {
         try (CopyReader copy = open(remnant)) {
             assertThat(copy.read(new Range(1, 8), Long.MAX_VALUE)).isEqualTo(new LogPart(written, 5));
+            assertThat(copy.snapshotToBeginAt()).isEqualTo(TableRig.snapshot(5));
+        }
+    }
+
+    @Test
+    void anErasureBehindTheLastInstanceOfARemnantLeavesItsNewestSnapshot() throws Exception {
+        Path other = data.resolve("remnant-2");
+        try (TableRig rig = new TableRig(other.resolve("store"))) {
+            rig.append(8);
+            rig.commit(new LogChange.SnapshotTaken(TableRig.snapshot(5), TableRig.MARK));
+            rig.commit(new LogChange.ErasureBegun(8, Bytes.ofUtf8("erasures")));
+            rig.commit(new LogChange.Truncated(6));
+        }
+        Files.write(other.resolve("store").resolve(StoreDirectory.IDENTITY), TableRig.IDENTITY.toLines());
+
+        try (CopyReader copy = open(other)) {
+            assertThatCode(copy::snapshotToBeginAt).doesNotThrowAnyException();
             assertThat(copy.snapshotToBeginAt()).isEqualTo(TableRig.snapshot(5));
         }
     }
