@@ -86,7 +86,10 @@ public final class LivenessCheck {
                 host -> host.isHung() && isMember(host, RoleType.ACCEPTOR) && !checker.isFormed(host.id()));
         boolean hasProposer = hosts.stream().noneMatch(Host::isHung) || hosts.stream().anyMatch(
                 host -> isMember(host, RoleType.PROPOSER) && !host.isHung() && knowsAnAcceptor(host));
-        return hasQuorums() && canForm && hasProposer && (canTrim() || !isFull());
+        // Values wait behind appends for the level (rule T12), and a raise waits until learners hold the last change.
+        boolean canSend =
+                checker.level() >= Levels.BOUND || users.stream().noneMatch(User::usesStreams) || anyLearnerDelivers();
+        return hasQuorums() && canForm && hasProposer && canSend && (canTrim() || !isFull());
     }
 
     /** Whether enough acceptors of the memberships that are needed vote, or can still do so. */

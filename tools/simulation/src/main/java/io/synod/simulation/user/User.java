@@ -65,6 +65,10 @@ public final class User implements Application {
         return openWithoutKey - openByUrl;
     }
 
+    public boolean usesStreams() {
+        return load.streams() > 0;
+    }
+
     /** Begins to submit; called once. */
     public void start() {
         events.after(random.exponential(load.intervalNanosMean()), () -> {
@@ -102,7 +106,7 @@ public final class User implements Application {
         if (!isUp) {
             return;
         }
-        boolean usesStreams = load.streams() > 0 && asking < ASKING_MAX;
+        boolean usesStreams = usesStreams() && asking < ASKING_MAX;
         for (int callers = usesStreams ? random.pick(1, 1, 2, 4) : 1; callers > 0; callers--) {
             Calls calls = host.writesByUrl() && random.chance(URL_SHARE) ? host.calls() : someProducer();
             if (usesStreams && random.chance(0.7) && openCount() < OPEN_MAX) {
