@@ -18,8 +18,11 @@ interface CommitPacing {
     /** The usual time while more bytes wait. It lets a large group gather, which then shares one sync. */
     long GATHERING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The store commits at once when this many bytes wait. */
-    long HURRY_BYTES = 4 << 20;
+    /**
+     * The store commits at once when this many bytes wait. An acceptor's sync on the same disk waits for the whole
+     * group, and all learners reach this size together. So a larger group stalls the cluster for longer.
+     */
+    long HURRY_BYTES = 1 << 20;
     long LITTLE_BYTES = 128 << 10;
     int BUSY_INSTANCES_MIN = 16;
     /** Acceptors keep the waiting instances, and may be configured to have room for only 1,024. */
