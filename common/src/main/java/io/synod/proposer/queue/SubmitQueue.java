@@ -94,7 +94,6 @@ public final class SubmitQueue {
     private final TakenNumbers taken;
     private final BatchSpacing spacing;
     private final List<Pending> judged = new ArrayList<>();
-    private final EntryWriter writer = new EntryWriter(1 << 16);
     private long bytes;
     private long values;
 
@@ -256,14 +255,17 @@ public final class SubmitQueue {
         if (first.encoded != null && !isStamped && !fitsMore(count, entries, bytesMax - size)) {
             return taken(first.encoded, count, size);
         }
-        first.writeTo(writer);
+        List<Pending> chosen = new ArrayList<>(List.of(first));
         while (fitsMore(count, entries, bytesMax - size)) {
             Pending next = queue.removeFirst();
-            next.writeTo(writer);
+            chosen.add(next);
             count += next.count;
             entries++;
             size += next.bytes;
         }
+        // A writer of the batch's exact size saves a copy of the values.
+        EntryWriter writer = new EntryWriter(Math.toIntExact(size + (isStamped ? LogEntry.Timestamp.BYTES : 0)));
+        chosen.forEach(pending -> pending.writeTo(writer));
         if (isStamped) {
             writer.timestamp(millis);
         }
@@ -325,6 +327,7 @@ public final class SubmitQueue {
      * dropped.
      */
     public void drain(long bytesMax, Leftover leftover) {
+        EntryWriter writer = new EntryWriter(0);
         long left = bytesMax;
         for (Pending pending = queue.pollFirst(); pending != null; pending = queue.pollFirst()) {
             left -= pending.bytes;

@@ -195,10 +195,12 @@ public final class EntryWriter {
         return this;
     }
 
-    /** Returns a copy of what was written, and empties the writer. */
+    /** Returns what was written, and empties the writer. The bytes are copied unless they fill the writer exactly. */
     public Bytes take() {
         requireNoBlock();
-        Bytes taken = Bytes.wrap(Arrays.copyOf(array, position));
+        boolean isFull = position == array.length;
+        Bytes taken = Bytes.wrap(isFull ? array : Arrays.copyOf(array, position));
+        array = isFull ? new byte[0] : array;
         position = 0;
         return taken;
     }

@@ -37,6 +37,17 @@ class EntryTests {
     }
 
     @Test
+    void aWriterThatWasExactlyFullDoesNotOverwriteWhatItGave() {
+        Bytes entry = keyed("key", "v".repeat(100));
+        EntryWriter writer = new EntryWriter(entry.length());
+
+        Bytes first = writer.encoded(entry).take();
+        Bytes second = writer.encoded(keyed("other", "w")).take();
+
+        assertThat(List.of(first, second)).containsExactly(entry, keyed("other", "w"));
+    }
+
+    @Test
     void aValueWithAKeyIsTheseBytes() {
         Bytes bytes = hex("06 0000001d 0000000000000005 00000002 0000000000000009 02 6b31 00000002 6869");
         assertThat(keyed("k1", "hi")).isEqualTo(bytes);
