@@ -31,7 +31,8 @@ final class FiguresBenchmark extends TestbedBenchmark {
     /** A part of the page, and the command whose output it shows. */
     enum Table {
         EVENTS("by URL", "tools/benchmarks/run events"),
-        PEERS("over UDP", "tools/benchmarks/run peers --against jgroups --storage durable --seconds 9 --replicas 3"),
+        PEERS("over UDP", "tools/benchmarks/run peers --against jgroups,kafka,nats --storage durable --turns 2"
+                + " --seconds 9 --replicas 3"),
         FAILOVER("over UDP", "./synod failover --kills 10 --replicas 3");
 
         private final String transport;
