@@ -110,25 +110,20 @@ public final class AcceptorTracker {
         return logId;
     }
 
-    /** The acceptor that is asked for whole batches, and first for those that are missing. */
+    /** The acceptor that is asked for batches. */
     public int source() {
         return choice.source();
     }
 
     /**
      * Sets whether to ask for envelopes (batches without the bytes of their values) instead of whole batches. If the
-     * choice has changed, the learner immediately renews its registrations.
+     * choice has changed, the learner immediately renews its registration with the acceptor that sends the batches.
      */
     public void askForEnvelopes(boolean wanted, long nowNanos) {
         if (wanted != envelopes) {
             envelopes = wanted;
-            registerAgain(nowNanos);
+            registerAtOnce(source(), nowNanos);
         }
-    }
-
-    /** Envelopes are hardly longer than votes. So each acceptor sends them, and no outcome waits for a slow source. */
-    private boolean sendsBatches(int acceptor) {
-        return envelopes || acceptor == source();
     }
 
     /**
@@ -242,7 +237,7 @@ public final class AcceptorTracker {
         nameLog(state, reply.logId());
         onTrimPoint(acceptor, reply.trimPoint());
         watermark(state, reply.watermark());
-        if (reply.values() == sendsBatches(acceptor)) {
+        if (reply.values() == (acceptor == source())) {
             state.registerWaitNanos = REGISTER_WAIT_NANOS_MIN;
             state.nextRegisterNanos = nowNanos + settings.leaseNanos() / 3;
         }
@@ -394,12 +389,13 @@ public final class AcceptorTracker {
         if (change != null) {
             onSourceChanged(change, nowNanos, effects);
         }
+        int source = source();
         for (int acceptor = 0; acceptor < states.length; acceptor++) {
             State state = states[acceptor];
             if (nowNanos >= state.nextRegisterNanos) {
                 effects.send(
                         settings.layout().acceptor(acceptor),
-                        new RegisterLearner(logId, delivered, sendsBatches(acceptor), envelopes));
+                        new RegisterLearner(logId, delivered, acceptor == source, envelopes && acceptor == source));
                 if (ownSessions != null) {
                     effects.send(settings.layout().acceptor(acceptor), ownSessions);
                 }

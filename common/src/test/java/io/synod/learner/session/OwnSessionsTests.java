@@ -12,7 +12,6 @@ import io.synod.protocol.SessionLimits;
 import io.synod.protocol.entry.BatchOutline;
 import io.synod.protocol.message.Accepted;
 import io.synod.protocol.message.OwnSessions;
-import io.synod.protocol.message.RegisterLearner;
 import io.synod.protocol.message.ResendRequest;
 import io.synod.role.LinkState;
 import io.synod.role.Links;
@@ -90,19 +89,6 @@ class OwnSessionsTests {
         assertThat(clientWithSession(true).sent(OwnSessions.class)).hasSize(3)
                 .containsOnly(new OwnSessions(List.of(OWN)));
         assertThat(clientWithSession(false).sent(OwnSessions.class)).isEmpty();
-    }
-
-    @Test
-    void aClientAsksEveryAcceptorForEnvelopesButOnlyOneForWholeBatches() {
-        assertThat(clientWithSession(true).sent(RegisterLearner.class)).hasSize(3)
-                .allMatch(register -> register.values() && register.envelopes());
-
-        LearnerHarness reading = clientWithSession(true);
-        reading.forget();
-        reading.clientLearner().showDecided(true);
-
-        assertThat(reading.round().sent(RegisterLearner.class)).hasSize(3).noneMatch(RegisterLearner::envelopes)
-                .filteredOn(RegisterLearner::values).hasSize(1);
     }
 
     @Test
