@@ -34,20 +34,21 @@ public record LogPart(List<Delivered> instances, long erasedThrough) {
                 break;
             }
             found.add(delivered);
-            bytes += LogRecords.length(delivered);
+            bytes += sentLength(delivered);
         }
         return new LogPart(found.reversed(), erasedThrough);
     }
 
-    /** Returns {@code erasedThrough} (8 bytes), and each instance (8) with the length (4) and bytes of its record. */
+    /**
+     * Returns {@code erasedThrough} (8 bytes), and each instance (8) with the length (4) and bytes of its record. In
+     * these records no runs share a head, so a learner of any protocol level reads them.
+     */
     public byte[] toBytes() {
-        ByteBuffer out = ByteBuffer
-                .allocate(
-                        Math.toIntExact(Long.BYTES + bytes() + (long) instances.size() * (Long.BYTES + Integer.BYTES)))
-                .putLong(erasedThrough);
+        long heads = Long.BYTES + (long) instances.size() * (Long.BYTES + Integer.BYTES);
+        ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(heads + bytes())).putLong(erasedThrough);
         for (Delivered one : instances) {
-            out.putLong(one.instance()).putInt(LogRecords.length(one));
-            LogRecords.parts(one).forEach(out::put);
+            LogRecords.writeHead(one, false, out.putLong(one.instance()).putInt(sentLength(one)));
+            one.batch().writeTo(out);
         }
         return out.array();
     }
@@ -82,8 +83,12 @@ public record LogPart(List<Delivered> instances, long erasedThrough) {
         }
     }
 
-    /** Returns how many bytes the records of the instances have. */
+    /** Returns how many bytes the records of the instances have in {@link #toBytes}. */
     public long bytes() {
-        return instances.stream().mapToLong(LogRecords::length).sum();
+        return instances.stream().mapToLong(LogPart::sentLength).sum();
+    }
+
+    private static int sentLength(Delivered delivered) {
+        return LogRecords.headLength(delivered, false) + delivered.batch().length();
     }
 }
