@@ -121,9 +121,9 @@ record ValueSpan(SessionId session, long firstNumber, int numberStep, int firstI
     }
 
     void writeTo(ByteBuffer out) {
-        for (long number : new long[] {session.instance(), session.ordinal(), firstNumber, numberStep, firstIndex,
-                count,
-                fromEnd, length}) {
+        long[] numbers =
+                {session.instance(), session.ordinal(), firstNumber, numberStep, firstIndex, count, fromEnd, length};
+        for (long number : numbers) {
             long rest = number;
             for (; rest >>> 7 != 0; rest >>>= 7) {
                 out.put((byte) (rest | 0x80));
