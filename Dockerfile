@@ -28,7 +28,7 @@ RUN ln -s /opt/synod/bin/synod /usr/local/bin/synod
 
 # The flags of the JVM, to be replaced as a whole; SYNOD_JAVA_OPTS adds to them, comes later and so wins. They are those
 # of the launcher, but that the heap is a share of the container's memory, whose rest the stores and commands need.
-ENV SYNOD_JVM_FLAGS="@/opt/synod/lib/service.options -XX:MaxRAMPercentage=50"
+ENV SYNOD_JVM_FLAGS="@/opt/synod/lib/service.options -XX:MaxRAMPercentage=50 -XX:+UseTransparentHugePages -Xlog:pagesize=off"
 # The command line keeps there what makes it start fast.
 ENV XDG_CACHE_HOME=/tmp
 ARG SERVICE

@@ -21,6 +21,9 @@ final class JvmFlags {
     /** Names a file of options that replaces {@code local.options}. Benchmarks name the file of production by it. */
     private static final String OTHER_OPTIONS = "synod.options";
 
+    /** Holds the options for huge pages, split at blanks. The script sets it, and leaves it empty outside Linux. */
+    private static final String PAGE_OPTIONS = "synod.pages";
+
     private static final String HEAP_MAX = "-Xmx512m";
     private static final List<String> LOCAL = read("local.options");
     /**
@@ -54,11 +57,16 @@ final class JvmFlags {
         String other = System.getProperty(OTHER_OPTIONS);
         List<String> flags = new ArrayList<>(other == null ? LOCAL : List.of("@" + other, HEAP_MAX));
         flags.addAll(ON_ONE_MACHINE);
+        flags.addAll(words(System.getProperty(PAGE_OPTIONS, "")));
         if (userOptions != null && !userOptions.isBlank()) {
             // With some options, such as those of JMX, the JVM does without the cache, and would report that as errors.
             flags.add("-Xlog:aot=off");
-            flags.addAll(List.of(userOptions.strip().split("\\s+")));
+            flags.addAll(words(userOptions));
         }
         return flags;
+    }
+
+    private static List<String> words(String options) {
+        return options.isBlank() ? List.of() : List.of(options.strip().split("\\s+"));
     }
 }

@@ -34,8 +34,9 @@ enum PeerSystem {
             Jvm.CHECKOUT.resolve("tools/benchmarks/peers/target/classes") + File.pathSeparator
                     + Jvm.CHECKOUT.resolve("tools/benchmarks/peers/target/lib/*"));
 
-    /** A server has the heap that a service of Synod has in production. */
-    private static final Jvm SERVER = JVM.with("-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch");
+    /** A server has the heap and the huge pages that a service of Synod has in production. */
+    private static final Jvm SERVER =
+            JVM.with("-Xms512m", "-Xmx512m", "-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages");
     private static final Jvm CLIENT = JVM.asComparedClient();
 
     private static final int SERVERS = 3;

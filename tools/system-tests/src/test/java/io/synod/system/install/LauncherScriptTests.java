@@ -252,6 +252,8 @@ class LauncherScriptTests {
                         + "optional:file:" + unpacked.resolve("conf/cluster.yml") + ",optional:file:"
                         + unpacked.resolve("conf/learner.yml") + ",optional:file:"
                         + unpacked.resolve("conf/learner-1.yml") + " --server.port=1\n");
+        assertThat(own.contains(" -XX:+UseTransparentHugePages "))
+                .isEqualTo(Files.exists(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")));
         assertThat(ok("'un packed/bin/synod' run learner 1 --server.port=1").out()).isEqualTo(own);
     }
 
