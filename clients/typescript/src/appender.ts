@@ -11,7 +11,8 @@ import { notSubmitted, Submitter, unknownOutcome } from './submitter.js';
 const BATCH_VALUES_MAX = 1000;
 /** A character has at most three bytes, so a batch stays within the default limit of a megabyte. */
 const BATCH_CHARS_MAX = 256 << 10;
-const SINGLES_UNDER_WAY_MAX = 128;
+/** Singles that are under way together share the rounds of the cluster, as the values of a batch do. */
+const SINGLES_UNDER_WAY_MAX = 1000;
 /** What a waiting call takes besides its JSON. */
 const CALL_BYTES = 256;
 /** A few batches. More waiting calls would outlive young collections, which costs half as much CPU again. */

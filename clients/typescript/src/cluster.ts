@@ -72,7 +72,7 @@ export class Cluster {
     const { signal, deadline } = limits;
     const signals = [signal, this.closed];
     let next: string | undefined;
-    const noting: Attempt<R> = (origin, abort) => attempt(origin, abort).catch((error: unknown) => {
+    const noting: Attempt<R> = (origin, cancellation) => attempt(origin, cancellation).catch((error: unknown) => {
       // The fault may be the host's, whose clock or tokens may differ from those of the others.
       if (error instanceof TokenError) next = this.origins[(this.origins.indexOf(origin) + 1) % this.origins.length];
       // A consumer that stands by gets only refusals, which show a valid token too.
@@ -139,7 +139,7 @@ export class Cluster {
 
   /** Returns the position after all that was acknowledged before the call. */
   async end(limits: Limits): Promise<Position> {
-    const { log, instance } = await this.call('read', limits, (origin, abort) => this.readIndex(origin, abort));
+    const { log, instance } = await this.call('read', limits, (origin, { signal }) => this.readIndex(origin, signal));
     return Position.of(log, instance + 1, 0);
   }
 

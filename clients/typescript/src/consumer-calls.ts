@@ -32,7 +32,7 @@ export class ConsumerCalls {
   ) {}
 
   state(limits: Limits): Promise<State> {
-    return this.cluster.call('read', limits, (origin, abort) => this.#stateAt(origin, abort));
+    return this.cluster.call('read', limits, (origin, { signal: abort }) => this.#stateAt(origin, abort));
   }
 
   #stateAt(origin: string, signal: AbortSignal): Promise<State> {
@@ -41,7 +41,7 @@ export class ConsumerCalls {
 
   /** Makes a call of an owner. */
   asOwner(verb: 'claim' | 'renew' | 'release', members: object, limits: Limits): Promise<State> {
-    return this.cluster.call('read', limits, (origin, abort) => this.#post(origin, verb, members, abort));
+    return this.cluster.call('read', limits, (origin, { signal: abort }) => this.#post(origin, verb, members, abort));
   }
 
   /**
@@ -51,7 +51,7 @@ export class ConsumerCalls {
   async reset(to: Target | undefined, signal: AbortSignal | undefined): Promise<void> {
     const limits = { deadline: this.cluster.deadline(), signal };
     const origin = await this.cluster.call('read', limits,
-      (host, abort) => this.#stateAt(host, abort).then(() => host));
+      (host, { signal: abort }) => this.#stateAt(host, abort).then(() => host));
     const abort = new AbortController();
     const cancelAlarm = alarm(this.cluster.deadline(), () => abort.abort());
     const forget = [signal, this.cluster.closed].map((each) => onAbort(each, () => abort.abort()));

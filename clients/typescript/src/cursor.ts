@@ -119,7 +119,7 @@ export class Cursor {
     // After any failure, the learner has to prove again that it is current.
     let trusted = proven;
     this.#proven = undefined;
-    const { origin, page } = await this.cluster.call('read', limits, async (host, abort) => {
+    const { origin, page } = await this.cluster.call('read', limits, async (host, { signal: abort }) => {
       const known = trusted?.origin === host ? trusted : undefined;
       trusted = undefined;
       const fetched = await this.#fetch(host, known ? waitMillis : 0, known === undefined, abort);

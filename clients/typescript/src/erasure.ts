@@ -55,7 +55,7 @@ export async function erase(
   if (upTo !== undefined) requirePosition(upTo, 'upTo');
   const limits = { deadline: cluster.deadline(), signal: options.signal };
   // Every attempt names the same place. Otherwise a host that hangs with one would erase newer values when it wakes.
-  const last = upTo ?? await cluster.call('read', limits, async (origin, abort) => {
+  const last = upTo ?? await cluster.call('read', limits, async (origin, { signal: abort }) => {
     const { log, instance } = await cluster.readIndex(origin, abort);
     if (instance === 0) throw new Failure('busy', 'the log has not begun yet');
     return Position.of(log, instance, LAST_INDEX);
@@ -63,7 +63,7 @@ export async function erase(
   const headers = { 'Content-Type': 'application/json' };
   const body = JSON.stringify({ stream, upTo: last.place, logId: last.log });
   try {
-    const raw = await cluster.call('read', limits, async (origin, signal) => bodyOf(
+    const raw = await cluster.call('read', limits, async (origin, { signal }) => bodyOf(
       await cluster.transport.request({ method: 'POST', url: `${origin}/api/erasures`, headers, body, signal }),
     ) as RawErasure);
     return { ...erasureOf(raw), found: raw.found ?? undefined };
@@ -76,7 +76,8 @@ export async function erase(
 export async function erasure(cluster: Cluster, position: Position, options: ErasureOptions): Promise<Erasure> {
   requireKnown(options, ['signal']);
   requirePosition(position, 'position');
-  return cluster.call('read', { deadline: cluster.deadline(), signal: options.signal }, async (origin, abort) => {
+  const limits = { deadline: cluster.deadline(), signal: options.signal };
+  return cluster.call('read', limits, async (origin, { signal: abort }) => {
     // A host that is cut off would call the others missing for ever.
     const point = await cluster.readIndex(origin, abort);
     if (point.log !== position.log) {

@@ -1,7 +1,7 @@
 import { alarm, loopTime } from './clock.js';
 import { AuthError, LogGoneError, messageOf, SynodError, UnavailableError } from './errors.js';
 import { Failure, NoSuchServiceError, NoWebSocketError } from './problems.js';
-import { onAbort } from './signals.js';
+import { Cancellation, onAbort } from './signals.js';
 
 /** After this time without an answer, the next host is asked too. */
 export const HEDGE_MILLIS = 1000;
@@ -11,7 +11,7 @@ const PAUSE_MILLIS_MIN = 25;
 const PAUSE_MILLIS_MAX = 500;
 
 /** Makes a call at one host. It may run at several hosts at once, so it must be safe to repeat. */
-export type Attempt<R> = (origin: string, signal: AbortSignal) => Promise<R>;
+export type Attempt<R> = (origin: string, cancellation: Cancellation) => Promise<R>;
 
 export interface Limits {
   /** When the call fails with an UnavailableError, on the clock of `loopTime()`. */
@@ -34,7 +34,7 @@ export interface Served<R> {
 
 /** One call that goes round the hosts until one of them serves it. The first answer wins, and ends the others. */
 export class Failover<R> {
-  readonly #running = new Map<string, { since: number; abort: AbortController }>();
+  readonly #running = new Map<string, { since: number; cancellation: Cancellation }>();
   readonly #failures = new Map<string, Failure>();
   #untried: string[];
   #latest: string | undefined;
@@ -73,7 +73,7 @@ export class Failover<R> {
       cancelAlarm();
       clearTimeout(this.#timer);
       forget.forEach((each) => each());
-      this.#running.forEach(({ abort }) => abort.abort());
+      this.#running.forEach(({ cancellation }) => cancellation.cancel());
     }
   }
 
@@ -91,7 +91,7 @@ export class Failover<R> {
         return;
       }
       this.#timeoutMillis *= 2;
-      earlier.abort.abort();
+      earlier.cancellation.cancel();
     }
     const { hedgeMillis = HEDGE_MILLIS, waitMillis = 0 } = this.limits;
     this.#timer = setTimeout(() => this.#askNext(), hedgeMillis + waitMillis);
@@ -110,16 +110,16 @@ export class Failover<R> {
   }
 
   async #ask(origin: string): Promise<void> {
-    const abort = new AbortController();
-    this.#running.set(origin, { since: loopTime(), abort });
+    const cancellation = new Cancellation();
+    this.#running.set(origin, { since: loopTime(), cancellation });
     try {
-      const result = await this.attempt(origin, abort.signal);
+      const result = await this.attempt(origin, cancellation);
       this.#running.delete(origin);
       const passed = [...this.#running.keys()];
       this.#failures.forEach(({ kind }, other) => kind !== 'absent' && kind !== 'gone' && passed.push(other));
       this.#resolve({ result, origin, passed });
     } catch (error) {
-      if (abort.signal.aborted) return;
+      if (cancellation.isCancelled) return;
       this.#running.delete(origin);
       if (error instanceof SynodError) {
         this.#reject(error);

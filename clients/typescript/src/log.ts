@@ -80,7 +80,7 @@ export class Log<T> {
     const cluster = new Cluster(transportFor(address, tokens), tokens, address.origins, timeout);
     try {
       const limits = { deadline: cluster.deadline(), signal, failsFast: true };
-      await cluster.call('read', limits, (origin, abort) => cluster.readIndex(origin, abort));
+      await cluster.call('read', limits, (origin, { signal: abort }) => cluster.readIndex(origin, abort));
     } catch (error) {
       // A program that only appends needs no learner.
       if (!(error instanceof NoSuchServiceError)) {

@@ -22,7 +22,7 @@ export async function readLast(
       ? cluster.getConfirmed<RawPage>(origin, path, abort)
       : requireReached(await cluster.getLocal<RawPage>(origin, path, abort), end);
     const limits = { deadline: cluster.deadline(), signal };
-    const page = await cluster.call('read', limits, (origin, abort) => served(get(origin, abort)));
+    const page = await cluster.call('read', limits, (origin, { signal: abort }) => served(get(origin, abort)));
     end ??= { log: page.logId, instance: page.lastInstance };
     values.push(...page.values);
     const hasMore = Position.parse(`${end.log}/${page.next}`).compare(Position.of(end.log, page.firstInstance, 0)) > 0;

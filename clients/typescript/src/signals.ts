@@ -15,6 +15,34 @@ export function onAbort(signal: AbortSignal | undefined, listener: () => void): 
   return () => waiting.delete(listener);
 }
 
+/**
+ * Ends one attempt of a call. It makes an AbortSignal only for an attempt that needs one, because Node takes longer to
+ * make and collect a signal than to send an append.
+ */
+export class Cancellation {
+  #isCancelled = false;
+  #controller: AbortController | undefined;
+  /** Is called when the attempt is cancelled. */
+  onCancel: (() => void) | undefined;
+
+  get isCancelled(): boolean {
+    return this.#isCancelled;
+  }
+
+  get signal(): AbortSignal {
+    this.#controller ??= new AbortController();
+    if (this.#isCancelled) this.#controller.abort();
+    return this.#controller.signal;
+  }
+
+  cancel(): void {
+    if (this.#isCancelled) return;
+    this.#isCancelled = true;
+    this.#controller?.abort();
+    this.onCancel?.();
+  }
+}
+
 /** Waits for so many milliseconds, or until the signal is aborted. */
 export function pause(millis: number, signal: AbortSignal | undefined): Promise<void> {
   return new Promise((resolve) => {

@@ -46,7 +46,7 @@ export async function listStreams(cluster: Cluster, options: ListOptions): Promi
   if (!isText(prefix) || !isText(after)) throw new InvalidRequestError('prefix and after must be well-formed text');
   const query = `prefix=${encodeURIComponent(prefix)}&after=${encodeURIComponent(after)}`
     + `&limit=${encodeURIComponent(limit)}`;
-  return cluster.call('read', { deadline: cluster.deadline(), signal }, async (origin, abort) => {
+  return cluster.call('read', { deadline: cluster.deadline(), signal }, async (origin, { signal: abort }) => {
     const page = await cluster.getConfirmed<RawPage>(origin, `/api/streams?${query}`, abort);
     const streams = page.streams.map(({ name, position, time }) => ({
       name,

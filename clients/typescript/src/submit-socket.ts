@@ -1,7 +1,7 @@
 import { AuthError, InvalidRequestError } from './errors.js';
 import { HEDGE_MILLIS } from './failover.js';
 import { errorOfProblem, Failure, GrantError, LimitError, parseObject, type Problem } from './problems.js';
-import { onAbort } from './signals.js';
+import type { Cancellation } from './signals.js';
 import type { Socket, Transport } from './transport.js';
 
 /** Where the first value of an append is. The index is null if the service did not learn it in time. */
@@ -60,29 +60,29 @@ export class SubmitSocket {
    * @param members the JSON of the frame's other members
    * @param onSend called just before the append leaves, and so may be written
    */
-  async submit(number: number, members: string, signal: AbortSignal, onSend: () => void): Promise<Place> {
+  async submit(number: number, members: string, cancellation: Cancellation, onSend: () => void): Promise<Place> {
     const since = performance.now();
     let isWaiting = true;
     this.#waiting++;
-    const forget = onAbort(signal, () => {
+    cancellation.onCancel = () => {
       // An unanswered handshake would keep Node running.
       if (isWaiting && --this.#waiting === 0) this.close('no answer');
       isWaiting = false;
       this.#sent.get(number)?.reject(new Failure('lost', 'no answer'));
       this.#sent.delete(number);
       if (this.#heardAt < since && performance.now() - since >= HEDGE_MILLIS) this.close('no answer');
-    });
+    };
     try {
       const socket = await this.#socket;
       isWaiting = false;
-      if (signal.aborted || this.hasEnded) throw new Failure('unreachable', 'the WebSocket has ended');
+      if (cancellation.isCancelled || this.hasEnded) throw new Failure('unreachable', 'the WebSocket has ended');
       onSend();
       return await new Promise((resolve, reject) => {
         this.#sent.set(number, { chars: members.length, resolve, reject });
         socket.send(`{"number":${number},${members}}`);
       });
     } finally {
-      forget();
+      cancellation.onCancel = undefined;
     }
   }
 

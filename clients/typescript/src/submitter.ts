@@ -7,6 +7,7 @@ import {
 import type { Limits } from './failover.js';
 import { Position } from './position.js';
 import { Failure, KeyReusedError, LimitError } from './problems.js';
+import type { Cancellation } from './signals.js';
 import { SubmitSocket } from './submit-socket.js';
 
 /** Gets single appends into the log exactly once, by repeating each under one idempotency key until it is answered. */
@@ -31,14 +32,14 @@ export class Submitter {
     let copies = 0;
     /** A refusal that every copy gets. */
     let verdict: unknown;
-    const attempt = async (origin: string, signal: AbortSignal) => {
+    const attempt = async (origin: string, cancellation: Cancellation) => {
       const copy = { isSent: false };
       const onSend = () => {
         copy.isSent = true;
         copies++;
       };
       try {
-        const { logId, instance, index } = await this.#socketTo(origin).submit(number, members, signal, onSend);
+        const { logId, instance, index } = await this.#socketTo(origin).submit(number, members, cancellation, onSend);
         if (logId === undefined) throw new UnknownOutcomeError('the answer to the append names no log');
         if (typeof index !== 'number') throw new Failure('lost', 'the append is written, but its index is not known');
         return Position.of(logId, instance, index);

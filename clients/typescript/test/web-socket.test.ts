@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, Socket } from 'node:net';
+import { Duplex } from 'node:stream';
 import { test } from 'node:test';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { parseAddress } from '../src/address.js';
 import { NodeTransport } from '../src/node/transport.js';
 import { WebSocketClient } from '../src/node/web-socket.js';
+import { Cancellation } from '../src/signals.js';
 import { SubmitSocket } from '../src/submit-socket.js';
 import { Tokens } from '../src/tokens.js';
 import type { Transport } from '../src/transport.js';
@@ -40,6 +42,24 @@ test('the WebSocket agrees with another implementation on lengths, fragments, pi
   assert.deepEqual(events.heard, [...texts, '€', [1001, 'stops']]);
 });
 
+test('the messages of a tick share a write after the first, and each has its own mask', async () => {
+  const writes: Buffer[][] = [];
+  const stream = new Duplex({
+    read: () => undefined,
+    writev(chunks, done) {
+      writes.push(chunks.map(({ chunk }) => chunk as Buffer));
+      done();
+    },
+  });
+  const connection = Object.assign(stream, { setNoDelay: () => ({ unref: () => undefined }) }) as unknown as Socket;
+  const socket = new WebSocketClient(connection, Buffer.alloc(0), recorder());
+  for (let sent = 0; sent < 3000; sent++) socket.send('x');
+  assert.equal(writes.length, 1);
+  await until(() => writes.length > 1);
+  assert.deepEqual(writes.map((frames) => frames.length), [1, 2999]);
+  assert.ok(new Set(writes.flat().map((frame) => frame.readUInt32BE(2))).size > 2990);
+});
+
 test('frames may come byte by byte, and one that is not text ends the connection', () => {
   const connection = new Socket();
   const events = recorder();
@@ -48,7 +68,7 @@ test('frames may come byte by byte, and one that is not text ends the connection
   assert.deepEqual(events.heard, ['y'.repeat(126), [1006, 'the host sent a frame that is not text']]);
 });
 
-test('an outcome for several appends gives each its own index', async (t) => {
+test('an outcome for several appends gives each its own index', async () => {
   const open: Transport['open'] = (_, events) => Promise.resolve({
     send(frame) {
       if (!frame.includes('"number":8')) return;
@@ -57,6 +77,7 @@ test('an outcome for several appends gives each its own index', async (t) => {
     close: () => undefined,
   });
   const socket = new SubmitSocket({ open } as Transport, '');
-  assert.deepEqual(await Promise.all([7, 8].map((number) => socket.submit(number, '{}', t.signal, () => undefined))),
+  const submit = (number: number) => socket.submit(number, '{}', new Cancellation(), () => undefined);
+  assert.deepEqual(await Promise.all([7, 8].map(submit)),
     [{ instance: 42, index: 3, logId: 'l' }, { instance: 42, index: 4, logId: 'l' }]);
 });

@@ -22,7 +22,8 @@ from ._errors import (
 from ._position import Position
 
 _BATCH_CHARS_MAX = 256 << 10
-_IN_FLIGHT_MAX = 128
+# Appends that are under way together share the rounds of the cluster, as the values of a batch do.
+_IN_FLIGHT_MAX = 1000
 # These problems rule out every attempt of an append, and not only the attempt that they answer.
 _VERDICTS = {"conflict", "other-log", "key-of-another-value"}
 

@@ -14,6 +14,19 @@ const NO_STATUS = 1005;
 const ABNORMAL = 1006;
 /** Far more than the outcomes of all appends under way. */
 const MESSAGE_BYTES_MAX = 16 << 20;
+const MASK_BYTES = 4;
+
+/** Random bytes are drawn for many frames at once, because a draw takes longer than the rest of a small frame. */
+const masks = Buffer.alloc(1024 * MASK_BYTES);
+let masksUsed = masks.length;
+
+function nextMask(): Buffer {
+  if (masksUsed === masks.length) {
+    randomFillSync(masks);
+    masksUsed = 0;
+  }
+  return masks.subarray(masksUsed, masksUsed += MASK_BYTES);
+}
 
 /** The client's side of an open WebSocket (RFC 6455), for text messages and without extensions. */
 export class WebSocketClient implements Socket {
@@ -31,11 +44,16 @@ export class WebSocketClient implements Socket {
     this.#read(head);
   }
 
+  /** The first message of a tick leaves at once. The others leave together, so that they wake the service only once. */
   send(text: string): void {
     this.#write(TEXT, Buffer.from(text));
+    if (this.connection.writableCorked > 0) return;
+    this.connection.cork();
+    process.nextTick(() => this.connection.uncork());
   }
 
   close(): void {
+    this.connection.uncork();
     this.#write(CLOSE, Buffer.from([NORMAL >> 8, NORMAL & 0xff]));
     this.#isClosed = true;
     this.connection.destroy();
@@ -56,7 +74,8 @@ export class WebSocketClient implements Socket {
     frame[1] = MASKED | (length < 126 ? length : length < 65_536 ? 126 : 127);
     if (start === 8) frame.writeUInt16BE(length, 2);
     if (start === 14) frame.writeBigUInt64BE(BigInt(length), 2);
-    const mask = randomFillSync(frame.subarray(start - 4, start));
+    const mask = nextMask();
+    frame.set(mask, start - MASK_BYTES);
     for (let at = 0; at < length; at++) frame[start + at] = (payload[at] ?? 0) ^ (mask[at & 3] ?? 0);
     this.connection.write(frame);
   }
