@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.synod.Codec;
 import io.synod.Log;
+import io.synod.LogGoneException;
 import io.synod.LogReader;
 import io.synod.Position;
 import io.synod.RefusedException;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -226,7 +228,9 @@ class SingleNodeTests {
             IntStream.range(0, 9).forEach(_ -> counter.call().addLength(new byte[1_000_000]));
             counter.close();
             Position after = log.append(new byte[1]).join();
-            await().atMost(Duration.ofSeconds(50)).pollInterval(Duration.ofMillis(1)).until(() -> {
+            // Retention may overtake the reader while it passes over the object's commands.
+            ConditionFactory cut = await().atMost(Duration.ofSeconds(50)).ignoreException(LogGoneException.class);
+            cut.pollInterval(Duration.ofMillis(1)).until(() -> {
                 IntStream.range(0, 5).forEach(_ -> log.append(new byte[1 << 20]).join());
                 try (LogReader<byte[]> reader = log.followAll()) {
                     return after.isBefore(Objects.requireNonNull(reader.poll(Duration.ofSeconds(10))).position());
