@@ -146,7 +146,7 @@ public class Acceptor implements Role {
      * Gives the acceptor a wall clock. Proposers derive the log's time from the readings of the acceptors' clocks. The
      * clock is optional, but must be set before {@link #onStart}.
      *
-     * @param clock takes the present monotonic time and returns the milliseconds since 1970
+     * @param clock takes the monotonic time of a round, and returns the milliseconds since 1970 at that time
      */
     public void useWallClock(LongUnaryOperator clock) {
         wallClock = clock;

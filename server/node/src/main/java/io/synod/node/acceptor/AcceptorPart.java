@@ -33,6 +33,7 @@ import io.synod.storage.CommitTimes;
 import io.synod.storage.DiskWatch;
 import io.synod.storage.StoreUnusableException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The acceptor of a node, with its store and the watches of its disk. Thread-safe. */
@@ -102,8 +103,16 @@ public record AcceptorPart(AcceptorStore store, CommitTimes commitTimes, Rejoins
                     "must be " + span + " or more, since the store reaches that far above its trim point");
         }
         Acceptor acceptor = new Acceptor(settings(description), recovery, identity.newRandom());
-        acceptor.useWallClock(nowNanos -> System.currentTimeMillis());
+        acceptor.useWallClock(AcceptorPart::wallMillisAt);
         return new Recovered(acceptor, store);
+    }
+
+    /**
+     * Returns what the wall clock showed when a round began. A replica's proposer takes the reading as one of that
+     * moment, so a later reading would put the log's time ahead by the length of the round.
+     */
+    private static long wallMillisAt(long roundNanos) {
+        return System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - roundNanos);
     }
 
     static AcceptorSettings settings(NodeDescription description) {

@@ -10,27 +10,33 @@ import io.synod.acceptor.state.AcceptorRecovery;
 import io.synod.acceptor.view.AcceptorView;
 import io.synod.acceptor.view.RejoinRemedy;
 import io.synod.cluster.property.ConfigurationException;
+import io.synod.node.InProcessCluster;
 import io.synod.node.Logged;
 import io.synod.node.LoneNode;
 import io.synod.node.ServerNode;
 import io.synod.node.part.Deployment;
 import io.synod.node.part.NodeDescription;
 import io.synod.node.status.Condition;
+import io.synod.proposer.ProposerView;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ClusterLayout;
 import io.synod.protocol.LogId;
+import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptorBeacon.Status;
 import io.synod.role.Effects;
 import io.synod.storage.StoreUnusableException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,6 +91,27 @@ class AcceptorPartTests {
                     Condition.ok("votes in log " + view.logId()));
             assertThat(logged.lines()).contains("Acceptor 0 votes in log " + view.logId());
         }
+    }
+
+    /** A time that ran ahead would fall later, and a read by time would then miss values. */
+    @Test
+    void c1LongRoundsOfALoneReplicaDoNotPutTheLogsTimeAhead() throws IOException {
+        try (InProcessCluster cluster = new InProcessCluster(directory, Map.of(NodeType.REPLICA, 1))) {
+            ServerNode node = cluster.node("replica-0");
+            until(() -> logMillis(node) > 0);
+            for (int round = 0; round < 4; round++) {
+                node.loop().call((_, _) -> {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(300));
+                    return true;
+                }).join();
+
+                assertThat(logMillis(node)).isLessThanOrEqualTo(System.currentTimeMillis() + 100);
+            }
+        }
+    }
+
+    private static long logMillis(ServerNode node) {
+        return Objects.requireNonNull(node.views().current(node.proposer().probe(), ProposerView.class)).timeMillis();
     }
 
     @Test
