@@ -58,7 +58,7 @@ class UrlConfigurationTests {
     private static final String FORMER = SECRET + "-former";
     private static final Duration SOON = Duration.ofSeconds(30);
 
-    /** The limited token has the rights that {@code docs/reference/spring-starter.md} lists. */
+    /** The limited token has the rights that {@code docs/build/spring.md} lists. */
     private static final String LASTING = entry("full", FULL, "") + entry("limited", LIMITED,
             " write:lock:shop-locks write:object:shop-metadata write:stream:orders write:consumer:billing");
 

@@ -97,7 +97,7 @@ class OtherStoresIT {
         Map<String, String> environment = new HashMap<>(postgres.environment());
         environment.put("PGTZ", "Asia/Kolkata");
         Path script = Files.writeString(directory.resolve("page.sh"),
-                String.join("", Manual.blocks("reference/imports.md", heading))
+                String.join("", Manual.blocks("operate/export-import.md", heading))
                         .replace("./synod", "'" + Synod.root().resolve("synod") + "'"));
         Synod.Result result =
                 Synod.asShipped(Path.of("/bin/sh"), directory, environment).run("-e", script.toString()).requireOk();
