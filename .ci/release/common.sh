@@ -14,7 +14,7 @@ require() {
   for name; do
     [[ -n "${!name:-}" ]] || missing+=" $name"
   done
-  [[ -z "$missing" ]] || fail "these variables are not set:$missing (see \"Publishing\" in CONTRIBUTING.md)"
+  [[ -z "$missing" ]] || fail "these variables are not set:$missing (see docs/internals/publishing.md)"
 }
 
 require RELEASE_TAG

@@ -1,4 +1,4 @@
-# "Publishing" in CONTRIBUTING.md lists the variables and secrets.
+# docs/internals/publishing.md lists the variables and secrets.
 name: Release
 
 on:

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Running the areas that CONTRIBUTING.md lists, one after the other, runs each system test once. */
+/** Running the areas that the manual lists, one after the other, runs each system test once. */
 class TagsTests {
 
     private static List<String> areasOf(Class<?> test) {
@@ -32,7 +32,7 @@ class TagsTests {
                 .startsWith(TagsTests.class.getPackageName() + "." + areasOf(test).getFirst() + "."));
 
         Set<String> areas = tests.stream().map(test -> areasOf(test).getFirst()).collect(Collectors.toSet());
-        String page = Files.readString(Synod.root().resolve("CONTRIBUTING.md"));
+        String page = Files.readString(Synod.root().resolve("docs/internals/running-tests.md"));
         assertThat(areas).allSatisfy(area -> assertThat(page).contains("\n| `" + area + "` |"));
     }
 }
