@@ -3,7 +3,7 @@ import { AuthError, InvalidRequestError, messageOf } from './errors.js';
 import { errorOfAnswer, Failure } from './problems.js';
 import { onAbort } from './signals.js';
 import type { Tokens } from './tokens.js';
-import type { HttpAnswer, HttpRequest, Socket, SocketEvents, Transport } from './transport.js';
+import type { HttpResponse, HttpRequest, Socket, SocketEvents, Transport } from './transport.js';
 
 /** The transport on `fetch` and `WebSocket`. */
 export class BrowserTransport implements Transport {
@@ -19,7 +19,7 @@ export class BrowserTransport implements Transport {
     return 'browser';
   }
 
-  async request({ method, url, headers, body, signal }: HttpRequest): Promise<HttpAnswer> {
+  async request({ method, url, headers, body, signal }: HttpRequest): Promise<HttpResponse> {
     const authorization = this.tokens.authorization();
     try {
       const answer = await fetch(url, { method, headers: { ...headers, ...authorization }, body, signal });

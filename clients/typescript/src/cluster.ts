@@ -132,7 +132,7 @@ export class Cluster {
   async readIndex(origin: string, signal: AbortSignal): Promise<ReadIndex> {
     const point = await this.get<Partial<ReadIndex>>(origin, `/api/position?wait=${READ_INDEX_WAIT_MILLIS}`, signal);
     const { log, instance } = point;
-    if (log === undefined || instance === undefined) throw new Failure('lost', 'the answer is not one of Synod');
+    if (log === undefined || instance === undefined) throw new Failure('lost', 'the response does not come from Synod');
     if (log === NO_LOG) throw new Failure('busy', 'the log has not begun yet');
     return { log, instance };
   }

@@ -2,7 +2,7 @@ import {
   AuthError, ConflictError, InvalidRequestError, LogGoneError, OtherLogError, SynodError, UnavailableError,
 } from './errors.js';
 import { Position } from './position.js';
-import type { HttpAnswer } from './transport.js';
+import type { HttpResponse } from './transport.js';
 
 /**
  * Why one host did not serve a call that another host might serve.
@@ -114,19 +114,19 @@ function conflictOf(message: string, { logId = '', conflicts = [], fenced }: Pro
 }
 
 /** Returns the error for an answer that is no success. Such an answer may also come from a proxy. */
-export function errorOfAnswer({ status, body }: HttpAnswer): SynodError | Failure {
+export function errorOfAnswer({ status, body }: HttpResponse): SynodError | Failure {
   const problem = parseObject(body) as (Problem & { type?: unknown }) | undefined;
   const type = /^urn:synod:problem:(.+)/.exec(String(problem?.type))?.[1];
   if (problem !== undefined && type !== undefined) return errorOfProblem(type, problem);
   if (body.includes('requires TLS')) return new Failure('unreachable', 'the host requires TLS; use synods://');
-  const message = `the answer has the status ${status}, and is not one of Synod`;
+  const message = `the response has the status ${status}, and does not come from Synod`;
   if (status === 413) return new LimitError(`the request is too large for a proxy: ${message}`);
   if (status === 401) return new TokenError(message);
   return status === 403 ? new AuthError(message) : new Failure('lost', message);
 }
 
 /** Returns the error for a handshake that has got a plain answer. */
-export function errorOfHandshake(answer: HttpAnswer): SynodError | Failure {
+export function errorOfHandshake(answer: HttpResponse): SynodError | Failure {
   const error = errorOfAnswer(answer);
   const isUnexplained = error instanceof InvalidRequestError || (error instanceof Failure && error.kind === 'lost');
   if (!isUnexplained || ![400, 426, 501].includes(answer.status)) return error;
@@ -138,7 +138,7 @@ export function errorOfHandshake(answer: HttpAnswer): SynodError | Failure {
 const OWN_MEMBERS = ['logId', 'instance', 'ticket'];
 
 /** Returns the JSON object of a successful answer, and throws for any other answer. */
-export function bodyOf(answer: HttpAnswer): object {
+export function bodyOf(answer: HttpResponse): object {
   const body = answer.status === 200 || answer.status === 201 ? parseObject(answer.body) : undefined;
   if (body === undefined || !OWN_MEMBERS.some((name) => name in body)) throw errorOfAnswer(answer);
   return body;

@@ -40,7 +40,7 @@ export class Submitter {
       };
       try {
         const { logId, instance, index } = await this.#socketTo(origin).submit(number, members, cancellation, onSend);
-        if (logId === undefined) throw new UnknownOutcomeError('the answer to the append names no log');
+        if (logId === undefined) throw new UnknownOutcomeError('the response to the append names no log');
         if (typeof index !== 'number') throw new Failure('lost', 'the append is written, but its index is not known');
         return Position.of(logId, instance, index);
       } catch (error) {

@@ -6,7 +6,7 @@ export interface HttpRequest {
   readonly signal: AbortSignal;
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   readonly body: string;
 }
@@ -27,7 +27,7 @@ export interface Socket {
 export interface Transport {
   /** Tells an operator where the owner of a consumer runs. */
   processName(): string;
-  request(request: HttpRequest): Promise<HttpAnswer>;
+  request(request: HttpRequest): Promise<HttpResponse>;
   /** Opens a WebSocket at an `http` or `https` URL. The signal ends only the handshake. */
   open(url: string, events: SocketEvents, signal: AbortSignal): Promise<Socket>;
   close(): void;

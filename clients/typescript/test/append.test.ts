@@ -32,9 +32,9 @@ test('the order of the calls survives refusals, unknown outcomes and missing ind
 });
 
 for (const key of [undefined, 'own']) {
-  const door = key === undefined ? 'on the WebSocket' : 'with its own key';
+  const way = key === undefined ? 'on the WebSocket' : 'with its own key';
 
-  test(`an append ${door} is written once if the host dies before it answers`, async (t) => {
+  test(`an append ${way} is written once if the host dies before it answers`, async (t) => {
     const { mock, a, open } = await mockCluster(t);
     a.onAppend = (write) => {
       write();
@@ -45,7 +45,7 @@ for (const key of [undefined, 'own']) {
     assert.deepEqual(mock.values, ['x']);
   });
 
-  test(`the position of an append ${door} names the log of its outcome, however quick a restore is`, async (t) => {
+  test(`the position of an append ${way} names the log of its outcome, however quick a restore is`, async (t) => {
     const { mock, a, open } = await mockCluster(t);
     const log = await open();
     a.onAppend = (write) => {
@@ -55,7 +55,7 @@ for (const key of [undefined, 'own']) {
     assert.equal(String(await log.append('x', { key })), 'bbbbbbbbbbbbbbbb/2:0');
   });
 
-  test(`an append ${door} is not submitted if no host is up, and unknown if a host may have it`, async (t) => {
+  test(`an append ${way} is not submitted if no host is up, and unknown if a host may have it`, async (t) => {
     const { a, b, open } = await mockCluster(t);
     const [first, second] = [await open({ timeout: 500 }), await open({ timeout: 500 })];
     a.onAppend = () => {

@@ -14,7 +14,6 @@ from websockets.asyncio.client import ClientConnection, connect
 from websockets.exceptions import InvalidStatus, WebSocketException
 
 from ._address import Address
-from ._answers import accepted, handshake_refusal, refusal
 from ._clock import POLL_SECONDS, Clock
 from ._errors import (
     AuthError,
@@ -25,6 +24,7 @@ from ._errors import (
     UnavailableError,
     wants_new_token,
 )
+from ._responses import accepted, handshake_refusal, refusal
 from ._tokens import Supplier, Tokens
 from ._transport import Transport, connect_to
 

@@ -236,7 +236,7 @@ class Writer:
             except Exception as error:
                 # An answer that is not Synod's must not leave callers waiting for ever.
                 logger.exception("Appends have failed unexpectedly")
-                self._outbox.give_up(math.inf, UnavailableError(f"an answer was not understood: {error!r}"))
+                self._outbox.give_up(math.inf, UnavailableError(f"a response was not understood: {error!r}"))
 
     def _settle(self, tickets: list[Ticket]) -> None:
         # Tickets that are settled together share their instance or their error.

@@ -9,7 +9,7 @@ import { InvalidRequestError, messageOf } from '../errors.js';
 import { errorOfHandshake, Failure } from '../problems.js';
 import { onAbort } from '../signals.js';
 import type { Tokens } from '../tokens.js';
-import type { HttpAnswer, HttpRequest, Socket, SocketEvents, Transport } from '../transport.js';
+import type { HttpResponse, HttpRequest, Socket, SocketEvents, Transport } from '../transport.js';
 import { WebSocketClient } from './web-socket.js';
 
 /** The constant of the handshake in RFC 6455. */
@@ -29,7 +29,7 @@ export class NodeTransport implements Transport {
     return `${hostname().slice(0, 64)}:${process.pid}`;
   }
 
-  request(request: HttpRequest): Promise<HttpAnswer> {
+  request(request: HttpRequest): Promise<HttpResponse> {
     return new Promise((resolve, reject) => this.#send(request, resolve, reject));
   }
 
@@ -47,7 +47,7 @@ export class NodeTransport implements Transport {
             resolve(new WebSocketClient(socket, head, events));
           } else {
             socket.destroy();
-            reject(new Failure('unreachable', 'the answer to the handshake is not that of a WebSocket'));
+            reject(new Failure('unreachable', 'the response to the handshake is not that of a WebSocket'));
           }
         });
     });
@@ -55,7 +55,7 @@ export class NodeTransport implements Transport {
 
   #send(
     { method, url, headers, body, signal }: HttpRequest,
-    onAnswer: (answer: HttpAnswer) => void,
+    onAnswer: (answer: HttpResponse) => void,
     onFailure: (failure: Failure) => void,
   ): http.ClientRequest {
     signal.throwIfAborted();
@@ -63,7 +63,7 @@ export class NodeTransport implements Transport {
     const request = (url.startsWith('https:') ? https : http).request(url, options, (answer) => {
       const chunks: Buffer[] = [];
       answer.on('data', (chunk: Buffer) => chunks.push(chunk));
-      answer.on('error', (error) => onFailure(new Failure('lost', `the answer broke off: ${error.message}`)));
+      answer.on('error', (error) => onFailure(new Failure('lost', `the response broke off: ${error.message}`)));
       answer.on('end', () => onAnswer({ status: answer.statusCode ?? 0, body: Buffer.concat(chunks).toString() }));
     });
     request.on('error', (error) => onFailure(failureOf(error, request)));

@@ -11,7 +11,7 @@ open module synod.cluster {
     requires static org.yaml.snakeyaml;
     requires static tools.jackson.core;
 
-    exports io.synod.answer to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
+    exports io.synod.response to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;
     exports io.synod.backup to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.checkpoint to synod.client, synod.embedded, synod.node, synod.storage;
     exports io.synod.cluster to synod.client, synod.embedded, synod.node, synod.spring.boot.starter, synod.storage;

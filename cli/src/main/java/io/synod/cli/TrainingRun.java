@@ -2,13 +2,13 @@ package io.synod.cli;
 
 import io.synod.Synod;
 import io.synod.acceptor.view.AcceptorView;
-import io.synod.answer.Members;
-import io.synod.answer.NodeDescriptor;
-import io.synod.answer.ValuePage;
-import io.synod.cli.remote.AnswerReader;
+import io.synod.cli.remote.ResponseReader;
 import io.synod.client.view.ClientView;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.proposer.ProposerView;
+import io.synod.response.Members;
+import io.synod.response.NodeDescriptor;
+import io.synod.response.ValuePage;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -50,7 +50,7 @@ final class TrainingRun {
         // Reading records loads the JDK's parsers of annotations and of generic types.
         for (Class<? extends Record> type : List.of(NodeDescriptor.class, AcceptorView.class, ProposerView.class,
                 ClientView.class, Members.class, ValuePage.class)) {
-            var _ = AnswerReader.read(MissingNode.getInstance(), type);
+            var _ = ResponseReader.read(MissingNode.getInstance(), type);
         }
         Cipher.getInstance("AES/GCM/NoPadding");
         Mac.getInstance("HmacSHA256");

@@ -1,12 +1,12 @@
 package io.synod.health;
 
-import io.synod.answer.Sickness.Cause;
 import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
+import io.synod.response.Sickness.Cause;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.synod.health;
 
-import io.synod.answer.ConsumerStatus;
 import io.synod.protocol.RoleType;
+import io.synod.response.ConsumerStatus;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

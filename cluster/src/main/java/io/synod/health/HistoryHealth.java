@@ -1,7 +1,7 @@
 package io.synod.health;
 
-import io.synod.answer.HistoryCopies;
 import io.synod.protocol.InstanceRanges;
+import io.synod.response.HistoryCopies;
 import io.synod.retention.Census;
 import io.synod.retention.Holding;
 import io.synod.retention.HoldingLines;
@@ -164,7 +164,7 @@ public final class HistoryHealth {
         return least == null ? ""
                 : "Copies of the least protected range: " + least.copies() + " of " + least.wanted() + " ("
                         + InstanceRanges.of(least.range()).inWords() + ")"
-                        + (uncounted.isEmpty() ? "" : "; not counted, for lack of a holding: ")
+                        + (uncounted.isEmpty() ? "" : "; not counted, since what they hold is unknown: ")
                         + String.join(", ", uncounted)
                         + (givenUp().isEmpty() ? "" : "; given up: " + givenUp().inWords());
     }

@@ -1,11 +1,11 @@
 package io.synod.health;
 
 import io.synod.acceptor.view.AcceptorView;
-import io.synod.answer.Sickness;
-import io.synod.answer.Sickness.Cause;
 import io.synod.learner.view.LearnerView;
 import io.synod.proposer.ProposerView;
 import io.synod.protocol.message.AcceptorBeacon.Status;
+import io.synod.response.Sickness;
+import io.synod.response.Sickness.Cause;
 import io.synod.role.Deterministic;
 import java.util.EnumMap;
 import java.util.List;

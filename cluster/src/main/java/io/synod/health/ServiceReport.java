@@ -1,13 +1,13 @@
 package io.synod.health;
 
 import io.synod.acceptor.view.RejoinRemedy;
-import io.synod.answer.CheckpointInfo;
-import io.synod.answer.Sickness;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.response.CheckpointInfo;
+import io.synod.response.Sickness;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,8 +1,8 @@
 package io.synod.health;
 
-import io.synod.answer.Sickness.Cause;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.RoleType;
+import io.synod.response.Sickness.Cause;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;

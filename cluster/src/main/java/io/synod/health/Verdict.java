@@ -1,9 +1,9 @@
 package io.synod.health;
 
-import io.synod.answer.Sickness.Cause;
 import io.synod.cluster.RetentionLimits;
 import io.synod.health.ServiceReport.Presence;
 import io.synod.protocol.RoleType;
+import io.synod.response.Sickness.Cause;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -1,4 +1,6 @@
-/** What a reader asks of a learner, and the pages that it gets. Every door turns its requests into these records. */
+/**
+ * What a reader asks of a learner, and the pages that it gets. Every interface turns its requests into these records.
+ */
 @NullMarked
 package io.synod.read;
 

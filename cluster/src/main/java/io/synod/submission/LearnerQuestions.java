@@ -27,9 +27,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses which learners are asked about streams, keys or trimmed instances, and draws a conclusion from their answers.
- * A <em>lookup</em> is the series of questions that one call needs. No lookup waits for a learner while another could
- * answer.
+ * Chooses which learners are asked about streams, keys or trimmed instances, and draws a conclusion from their
+ * responses. A <em>lookup</em> is the series of questions that one call needs. No lookup waits for a learner while
+ * another could answer.
  */
 @Deterministic
 final class LearnerQuestions {
@@ -230,7 +230,7 @@ final class LearnerQuestions {
 
         private void onFound(Question question, LearnerAnswer.Found found) {
             if (!found.findings().fits(append)) {
-                silent = question.learner + ": its answer does not fit the question";
+                silent = question.learner + ": its response does not fit the question";
             } else if (goneIn(found) > 0) {
                 lacking = lacking != null && goneIn(lacking) < goneIn(found) ? lacking : found;
             } else {
@@ -338,7 +338,7 @@ final class LearnerQuestions {
             if (!(answer instanceof LearnerAnswer.Fetched(EnvelopePage page))) {
                 silent = question.learner + ": " + (answer instanceof LearnerAnswer.Silent(String why) ? why : answer);
             } else if (!page.log().equals(request.log()) || page.first() != request.first()) {
-                silent = question.learner + ": its answer does not fit the question";
+                silent = question.learner + ": its response does not fit the question";
             } else if (page.instances().isEmpty()) {
                 silent = question.learner + ": it has not come that far";
             } else {

@@ -5,10 +5,10 @@ import static io.synod.retention.Holdings.from;
 import static io.synod.retention.Holdings.without;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.answer.HistoryCopies;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
+import io.synod.response.HistoryCopies;
 import io.synod.retention.Holding;
 import io.synod.retention.HoldingLines;
 import io.synod.retention.Holdings;
@@ -74,7 +74,7 @@ class HistoryHealthTests {
     void aLearnerThatStatesNoHoldingCountsNeitherWay() {
         services.add(service(NodeType.LEARNER, 9, Map.of()));
         isHealthy(with(from(1)),
-                "1 of 1 (instances 1 to 100); not counted, for lack of a holding: learner-9");
+                "1 of 1 (instances 1 to 100); not counted, since what they hold is unknown: learner-9");
         assertThat(complaint(with(without("4")), Verdict.Level.WARN))
                 .endsWith("waits for learner-9 to say what it holds.");
     }

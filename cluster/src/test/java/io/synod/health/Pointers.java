@@ -1,10 +1,10 @@
 package io.synod.health;
 
 import io.synod.acceptor.view.AcceptorView;
-import io.synod.answer.NodeDescriptor;
 import io.synod.client.view.ClientView;
 import io.synod.learner.view.LearnerView;
 import io.synod.proposer.ProposerView;
+import io.synod.response.NodeDescriptor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;

@@ -434,7 +434,7 @@ class SubmissionMachineTests {
         machine.check("a", LOG, append(null).append().withConditions(List.of()), nowNanos);
         assertThat(effectsAfterAnswers()).containsExactly(new Answered("a", new LearnerAnswer.Denied(
                 Obstacle.UNAVAILABLE, "no learner answers about streams and consumers (" + learner
-                        + ": its answer does not fit the question)")));
+                        + ": its response does not fit the question)")));
     }
 
     @Test

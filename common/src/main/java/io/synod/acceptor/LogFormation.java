@@ -472,7 +472,7 @@ final class LogFormation {
                     + "); then start it again";
         }
         if (needsRestart) {
-            return "its store has failed, and may have lost nothing: " + RESTARTING;
+            return "its store has failed, but its data may be intact: " + RESTARTING;
         }
         if (awaitsCorrection()) {
             return "it knows of no log that it could rejoin (" + reason + ")";

@@ -1,6 +1,5 @@
 package io.synod;
 
-import io.synod.answer.ErasureList;
 import io.synod.internal.Failure;
 import io.synod.internal.aggregate.ImmutableValues;
 import io.synod.internal.append.Appender;
@@ -25,6 +24,7 @@ import io.synod.protocol.stream.StreamLimits;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.protocol.stream.TraceContext;
 import io.synod.read.ListRequest;
+import io.synod.response.ErasureList;
 import io.synod.submission.AppendWatch;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.outcome.AppendOutcome;

@@ -1,9 +1,5 @@
 package io.synod.cli.backup;
 
-import io.synod.answer.BackupFile;
-import io.synod.answer.BackupManifest;
-import io.synod.answer.Problem;
-import io.synod.answer.ProblemType;
 import io.synod.backup.BackupLayout;
 import io.synod.backup.BackupNote;
 import io.synod.backup.FileSum;
@@ -15,6 +11,10 @@ import io.synod.cli.shared.Progress;
 import io.synod.file.StoreFiles;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.membership.Continuation;
+import io.synod.response.BackupFile;
+import io.synod.response.BackupManifest;
+import io.synod.response.Problem;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.FileSystemException;
@@ -75,14 +75,14 @@ final class LearnerCopy implements AutoCloseable {
             // This short call notices a halted learner long before the next call would time out.
             rest.get("/actuator/health/liveness", ANSWER_MAX);
             asked = true;
-            JsonCalls.Answer answer = ask(withHoles);
-            if (answer.isOk()) {
-                return note(answer.as(BackupManifest.class));
+            JsonCalls.Response response = ask(withHoles);
+            if (response.isOk()) {
+                return note(response.as(BackupManifest.class));
             }
             asked = false;
-            hasMetDamage = answer.as(Problem.class).type() == ProblemType.DAMAGED;
-            throw new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED,
-                    rest.name() + " makes no copy: " + answer.problem());
+            hasMetDamage = response.as(Problem.class).type() == ProblemType.DAMAGED;
+            throw new CommandFailure(REFUSED.contains(response.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED,
+                    rest.name() + " makes no copy: " + response.problem());
         } catch (IOException e) {
             throw rest.unreachable(e);
         }
@@ -93,16 +93,16 @@ final class LearnerCopy implements AutoCloseable {
     }
 
     /** Another learner would not help, since all learners carry out an erasure at the same time. */
-    private JsonCalls.Answer ask(boolean withHoles) throws IOException {
+    private JsonCalls.Response ask(boolean withHoles) throws IOException {
         String request = (withHoles ? request().put("holes", true) : request()).toString();
         String said = "";
         for (int tries = 1;; tries++) {
-            JsonCalls.Answer answer = rest.post(ENDPOINT, request, COPY_MAX);
-            if (answer.status() != HttpURLConnection.HTTP_UNAVAILABLE || tries == TRIES_MAX) {
-                return answer;
+            JsonCalls.Response response = rest.post(ENDPOINT, request, COPY_MAX);
+            if (response.status() != HttpURLConnection.HTTP_UNAVAILABLE || tries == TRIES_MAX) {
+                return response;
             }
-            if (!answer.problem().equals(said)) {
-                said = answer.problem();
+            if (!response.problem().equals(said)) {
+                said = response.problem();
                 progress.line(rest.name() + " makes no copy yet, and is asked again: " + said);
             }
             Pause.millis(PAUSE_MILLIS);
@@ -127,7 +127,7 @@ final class LearnerCopy implements AutoCloseable {
                     .withHoles(InstanceRanges.parse(Objects.toString(copy.holes(), "")));
         } catch (IllegalArgumentException e) {
             throw new CommandFailure(ExitStatus.FAILED,
-                    "the answer of " + rest.name() + " describes no backup: " + e.getMessage(), e);
+                    "the response of " + rest.name() + " describes no backup: " + e.getMessage(), e);
         }
     }
 
@@ -183,15 +183,15 @@ final class LearnerCopy implements AutoCloseable {
 
     private FileSum download(String file, Path to) throws IOException {
         AtomicReference<FileSum> written = new AtomicReference<>();
-        JsonCalls.Answer answer = rest.download(ENDPOINT + "/" + file + "?copy=" + name,
+        JsonCalls.Response response = rest.download(ENDPOINT + "/" + file + "?copy=" + name,
                 body -> written.set(FileSum.ofCopy(body, to)), SILENCE_MAX);
-        if (answer.status() == HttpURLConnection.HTTP_CONFLICT) {
+        if (response.status() == HttpURLConnection.HTTP_CONFLICT) {
             hasMetDamage = true;
-            throw new CommandFailure(ExitStatus.REFUSED, rest.name() + " makes no copy: " + answer.problem());
+            throw new CommandFailure(ExitStatus.REFUSED, rest.name() + " makes no copy: " + response.problem());
         }
         FileSum sum = written.get();
         if (sum == null) {
-            throw new IOException("it answers " + answer.status() + " for " + file);
+            throw new IOException("it answers " + response.status() + " for " + file);
         }
         return sum;
     }

@@ -67,12 +67,12 @@ final class SecretsApi {
      */
     @Nullable
     String read(String name, String file) throws IOException {
-        ServiceCalls.Answer answer = calls.call(server, path + "/" + name, null, ANSWER_MAX);
-        if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+        ServiceCalls.Response response = calls.call(server, path + "/" + name, null, ANSWER_MAX);
+        if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
             return null;
         }
-        require(HttpURLConnection.HTTP_OK, answer, "read the secret " + name);
-        JsonNode text = JsonMapper.shared().readTree(answer.body()).path("data").path(file);
+        require(HttpURLConnection.HTTP_OK, response, "read the secret " + name);
+        JsonNode text = JsonMapper.shared().readTree(response.body()).path("data").path(file);
         if (!text.isString()) {
             throw new CommandFailure(ExitStatus.REFUSED, "the secret " + name + " exists, and has no file " + file);
         }
@@ -98,15 +98,15 @@ final class SecretsApi {
         int status = put.getResponseCode();
         try (InputStream error = put.getErrorStream()) {
             require(HttpURLConnection.HTTP_OK,
-                    new ServiceCalls.Answer(status, error == null ? new byte[0] : error.readAllBytes()),
+                    new ServiceCalls.Response(status, error == null ? new byte[0] : error.readAllBytes()),
                     "replace the secret " + name);
         }
     }
 
-    private static void require(int status, ServiceCalls.Answer answer, String what) {
-        if (answer.status() != status) {
-            throw new CommandFailure(ExitStatus.FAILED, "cannot " + what + ": Kubernetes answers " + answer.status()
-                    + " " + new String(answer.body(), StandardCharsets.UTF_8).strip());
+    private static void require(int status, ServiceCalls.Response response, String what) {
+        if (response.status() != status) {
+            throw new CommandFailure(ExitStatus.FAILED, "cannot " + what + ": Kubernetes answers " + response.status()
+                    + " " + new String(response.body(), StandardCharsets.UTF_8).strip());
         }
     }
 }

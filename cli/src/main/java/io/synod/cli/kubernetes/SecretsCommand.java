@@ -1,6 +1,5 @@
 package io.synod.cli.kubernetes;
 
-import io.synod.answer.NodeDescriptor.KeyInfo;
 import io.synod.cli.keys.RotationStep;
 import io.synod.cli.remote.ClusterOption;
 import io.synod.cli.remote.NodeResponse;
@@ -16,6 +15,7 @@ import io.synod.cluster.key.KeyFile;
 import io.synod.cluster.key.KeySource;
 import io.synod.protocol.seal.KeyRing;
 import io.synod.protocol.seal.KeyScope;
+import io.synod.response.NodeDescriptor.KeyInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -51,9 +51,9 @@ final class TrimEvery implements AutoCloseable {
     private void ask(long instance) {
         String outcome;
         try {
-            JsonCalls.Answer answer = rest.post("/actuator/trim",
+            JsonCalls.Response response = rest.post("/actuator/trim",
                     JsonNodeFactory.instance.objectNode().put("instance", instance).toString(), ANSWER_MAX);
-            outcome = answer.isOk() ? "done" : answer.problem();
+            outcome = response.isOk() ? "done" : response.problem();
         } catch (IOException e) {
             if (asking.isShutdown()) {
                 return;

@@ -1,6 +1,5 @@
 package io.synod.cli.local;
 
-import io.synod.answer.ValuePage;
 import io.synod.cli.cluster.ClusterPlan;
 import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.Installation;
@@ -14,6 +13,7 @@ import io.synod.cli.status.LocalServices;
 import io.synod.cli.status.ServiceState;
 import io.synod.cluster.ClusterFile;
 import io.synod.protocol.NodeType;
+import io.synod.response.ValuePage;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -173,8 +173,8 @@ final class Demo {
     }
 
     private List<String> log(ServiceName learner) {
-        JsonCalls.Answer answer = http.get(plan.httpPort(learner), "/api/values?from=1&limit=1000");
-        return answer == null ? List.of() : answer.as(ValuePage.class).values().stream()
+        JsonCalls.Response response = http.get(plan.httpPort(learner), "/api/values?from=1&limit=1000");
+        return response == null ? List.of() : response.as(ValuePage.class).values().stream()
                 .map(value -> value.instance() + ":" + value.index() + " " + value.value()).toList();
     }
 

@@ -1,6 +1,5 @@
 package io.synod.cli.local;
 
-import io.synod.answer.RetentionStatus;
 import io.synod.cli.cluster.ApplicationUrl;
 import io.synod.cli.cluster.ClassArchive;
 import io.synod.cli.cluster.ClusterPlan;
@@ -26,6 +25,7 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.response.RetentionStatus;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Objects;

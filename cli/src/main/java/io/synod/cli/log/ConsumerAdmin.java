@@ -1,11 +1,5 @@
 package io.synod.cli.log;
 
-import io.synod.answer.ConsumerFailure;
-import io.synod.answer.ConsumerList;
-import io.synod.answer.ConsumerOwnership;
-import io.synod.answer.Problem;
-import io.synod.answer.ProblemType;
-import io.synod.answer.ValuePage;
 import io.synod.cli.remote.CatchUp;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
@@ -14,6 +8,12 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.TimeGate;
 import io.synod.protocol.LogPosition;
+import io.synod.response.ConsumerFailure;
+import io.synod.response.ConsumerList;
+import io.synod.response.ConsumerOwnership;
+import io.synod.response.Problem;
+import io.synod.response.ProblemType;
+import io.synod.response.ValuePage;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
@@ -42,7 +42,7 @@ final class ConsumerAdmin {
     }
 
     /** Returns the answer that holds the {@link ConsumerList}. */
-    JsonCalls.Answer list() throws InterruptedException {
+    JsonCalls.Response list() throws InterruptedException {
         catchUp();
         return withMessages(() -> get(PATH));
     }
@@ -56,13 +56,13 @@ final class ConsumerAdmin {
     }
 
     /** Returns the answer that holds a {@link ConsumerOwnership}. */
-    JsonCalls.Answer show(String consumer) throws InterruptedException {
+    JsonCalls.Response show(String consumer) throws InterruptedException {
         return withMessages(() -> existing(consumer));
     }
 
     /** A learner fetches the messages that it lacks only when it is asked, and answers without waiting for them. */
-    private static JsonCalls.Answer withMessages(Supplier<JsonCalls.Answer> question) throws InterruptedException {
-        JsonCalls.Answer first = question.get();
+    private static JsonCalls.Response withMessages(Supplier<JsonCalls.Response> question) throws InterruptedException {
+        JsonCalls.Response first = question.get();
         if (first.body().findParents("error").stream().allMatch(failure -> failure.has("message"))) {
             return first;
         }
@@ -70,12 +70,12 @@ final class ConsumerAdmin {
         return question.get();
     }
 
-    private JsonCalls.Answer state(String consumer) {
+    private JsonCalls.Response state(String consumer) {
         return ask(PATH + "/state?name=" + URLEncoder.encode(consumer, StandardCharsets.UTF_8));
     }
 
-    private JsonCalls.Answer existing(String consumer) {
-        JsonCalls.Answer answer = state(consumer);
+    private JsonCalls.Response existing(String consumer) {
+        JsonCalls.Response answer = state(consumer);
         // A consumer that was claimed exists before it has a position, and only the list tells that.
         if (requireOk(answer).as(ConsumerOwnership.class).position() == null && get(PATH).as(ConsumerList.class)
                 .consumers().stream().noneMatch(one -> one.name().equals(consumer))) {
@@ -116,7 +116,7 @@ final class ConsumerAdmin {
     /** Creates or moves a consumer; without a position, deletes it. */
     String set(String consumer, @Nullable String position) throws InterruptedException {
         LogPosition to = position == null ? LogPosition.NOWHERE : placeOf(position);
-        JsonCalls.Answer before = state(consumer);
+        JsonCalls.Response before = state(consumer);
         String from = before.isOk() && reset(consumer, to) ? before.as(ConsumerOwnership.class).position()
                 : move(consumer, to);
         return "'" + consumer + "' " + (to.isNowhere() ? "is deleted" : "reads on at " + to)
@@ -125,7 +125,7 @@ final class ConsumerAdmin {
 
     /** Returns false if only a move can do it. The cluster's key allows a move even beside a reader's token. */
     private boolean reset(String consumer, LogPosition to) throws InterruptedException {
-        JsonCalls.Answer answer = to.isNowhere() ? post("delete", about(consumer))
+        JsonCalls.Response answer = to.isNowhere() ? post("delete", about(consumer))
                 : post("reset", about(consumer).put("from", to.toString()));
         if (answer.as(Problem.class).type() == ProblemType.NOT_UPGRADED || !learner.isByUrl()
                 && (answer.status() == HttpURLConnection.HTTP_FORBIDDEN
@@ -153,11 +153,11 @@ final class ConsumerAdmin {
     }
 
     /** Repeats a change through an election, since a learner gives up after three seconds. */
-    private JsonCalls.Answer post(String verb, ObjectNode body) throws InterruptedException {
+    private JsonCalls.Response post(String verb, ObjectNode body) throws InterruptedException {
         long endNanos = System.nanoTime() + REPEAT_MAX.toNanos();
-        JsonCalls.Answer unknown = null;
+        JsonCalls.Response unknown = null;
         while (true) {
-            JsonCalls.Answer answer;
+            JsonCalls.Response answer;
             try {
                 answer = learner.post(PATH + "/" + verb, body.toString(), ANSWER_MAX);
             } catch (IOException e) {
@@ -166,7 +166,7 @@ final class ConsumerAdmin {
             }
             unknown = answer.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT ? answer : unknown;
             if (unknown != null && verb.equals("delete") && answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-                return new JsonCalls.Answer(HttpURLConnection.HTTP_OK, body);
+                return new JsonCalls.Response(HttpURLConnection.HTTP_OK, body);
             }
             if (answer.status() < HttpURLConnection.HTTP_UNAVAILABLE || System.nanoTime() - endNanos > 0) {
                 // A refusal may be the effect of the earlier attempt.
@@ -177,7 +177,7 @@ final class ConsumerAdmin {
     }
 
     /** The form of the arguments is checked before, so a status of 400 means a position beyond the log's end. */
-    private static void requireDone(JsonCalls.Answer answer) {
+    private static void requireDone(JsonCalls.Response answer) {
         if (!answer.isOk()) {
             throw new CommandFailure(switch (answer.status()) {
                 case HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_NOT_FOUND -> ExitStatus.REFUSED;
@@ -189,17 +189,17 @@ final class ConsumerAdmin {
         }
     }
 
-    private JsonCalls.Answer get(String path) {
+    private JsonCalls.Response get(String path) {
         return requireOk(ask(path));
     }
 
-    private JsonCalls.Answer ask(String path) {
+    private JsonCalls.Response ask(String path) {
         return learner.ask(path, null, ANSWER_MAX);
     }
 
     /** Turns to another learner if this one lacks a part of the log that the cluster keeps. */
-    private JsonCalls.Answer askWhereKept(String path) {
-        JsonCalls.Answer answer = ask(path);
+    private JsonCalls.Response askWhereKept(String path) {
+        JsonCalls.Response answer = ask(path);
         for (JsonCalls other : isElsewhere(answer) ? access.answeringLearners() : List.<JsonCalls>of()) {
             if (isElsewhere(answer) && !other.name().equals(learner.name())) {
                 learner = other;
@@ -209,11 +209,11 @@ final class ConsumerAdmin {
         return isElsewhere(answer) ? requireOk(answer) : answer;
     }
 
-    private static boolean isElsewhere(JsonCalls.Answer answer) {
+    private static boolean isElsewhere(JsonCalls.Response answer) {
         return answer.body().has("elsewhere");
     }
 
-    private JsonCalls.Answer requireOk(JsonCalls.Answer answer) {
+    private JsonCalls.Response requireOk(JsonCalls.Response answer) {
         if (!answer.isOk()) {
             throw new CommandFailure(answer.status() == HttpURLConnection.HTTP_GONE ? ExitStatus.GONE
                     : TrimCommand.status(answer.status()), answer.problem());
@@ -224,7 +224,7 @@ final class ConsumerAdmin {
     /** A learner resolves the words and the time, and refuses what it has not retained. */
     private LogPosition placeOf(String text) {
         catchUp();
-        JsonCalls.Answer answer =
+        JsonCalls.Response answer =
                 askWhereKept("/api/values?limit=1&from=" + URLEncoder.encode(text, StandardCharsets.UTF_8));
         if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
             return placeWithoutReading(text);

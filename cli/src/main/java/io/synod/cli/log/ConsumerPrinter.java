@@ -1,9 +1,9 @@
 package io.synod.cli.log;
 
-import io.synod.answer.ConsumerFailure;
-import io.synod.answer.ConsumerOwnership;
-import io.synod.answer.ConsumerStatus;
 import io.synod.cli.shared.TextTable;
+import io.synod.response.ConsumerFailure;
+import io.synod.response.ConsumerOwnership;
+import io.synod.response.ConsumerStatus;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;

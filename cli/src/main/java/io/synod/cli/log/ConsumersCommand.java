@@ -1,7 +1,5 @@
 package io.synod.cli.log;
 
-import io.synod.answer.ConsumerList;
-import io.synod.answer.ConsumerOwnership;
 import io.synod.cli.remote.AccessOption;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
@@ -11,6 +9,8 @@ import io.synod.cli.shared.OutputFormat;
 import io.synod.cli.shared.Subcommand;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.response.ConsumerList;
+import io.synod.response.ConsumerOwnership;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Objects;
@@ -96,13 +96,13 @@ public final class ConsumersCommand extends Subcommand {
         }
     }
 
-    private void print(JsonCalls.Answer answer, PrintWriter out) {
+    private void print(JsonCalls.Response response, PrintWriter out) {
         if (format == OutputFormat.JSON) {
-            out.println(JsonLines.text(answer.body()));
+            out.println(JsonLines.text(response.body()));
         } else if (action == Action.LIST) {
-            ConsumerPrinter.list(answer.as(ConsumerList.class).shown(), out);
+            ConsumerPrinter.list(response.as(ConsumerList.class).shown(), out);
         } else {
-            ConsumerPrinter.show(answer.as(ConsumerOwnership.class), out);
+            ConsumerPrinter.show(response.as(ConsumerOwnership.class), out);
         }
     }
 }

@@ -1,6 +1,5 @@
 package io.synod.cli.log;
 
-import io.synod.answer.ErasurePreview;
 import io.synod.cli.remote.AccessOption;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.shared.CommandFailure;
@@ -17,6 +16,7 @@ import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.response.ErasurePreview;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;

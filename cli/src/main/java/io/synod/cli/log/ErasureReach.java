@@ -1,13 +1,13 @@
 package io.synod.cli.log;
 
-import io.synod.answer.ErasurePreview;
-import io.synod.answer.ErasureRemains;
 import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.remote.CatchUp;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.NodeType;
+import io.synod.response.ErasurePreview;
+import io.synod.response.ErasureRemains;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package io.synod.cli.log;
 
-import io.synod.answer.ErasureList;
 import io.synod.cli.remote.AccessOption;
 import io.synod.cli.remote.CatchUp;
 import io.synod.cli.remote.ClusterAccess;
@@ -10,6 +9,7 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OutputFormat;
 import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.property.Ranges;
+import io.synod.response.ErasureList;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -78,17 +78,17 @@ public final class ErasuresCommand extends Subcommand {
     }
 
     private static ErasureList page(JsonCalls rest, String query) {
-        JsonCalls.Answer answer;
+        JsonCalls.Response response;
         try {
-            answer = rest.getLocal("/api/erasures?" + query, ANSWER_MAX);
+            response = rest.getLocal("/api/erasures?" + query, ANSWER_MAX);
         } catch (IOException e) {
             throw rest.unreachable(e);
         }
-        if (answer.isOk()) {
-            return answer.as(ErasureList.class);
+        if (response.isOk()) {
+            return response.as(ErasureList.class);
         }
-        throw new CommandFailure(answer.status() / 100 == 4 ? ExitStatus.REFUSED : ExitStatus.FAILED,
-                rest.name() + " lists no erasures: " + answer.problem());
+        throw new CommandFailure(response.status() / 100 == 4 ? ExitStatus.REFUSED : ExitStatus.FAILED,
+                rest.name() + " lists no erasures: " + response.problem());
     }
 
     private String lineOf(ErasureList.Item erasure, String log) {

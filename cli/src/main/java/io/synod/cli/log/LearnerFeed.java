@@ -1,6 +1,5 @@
 package io.synod.cli.log;
 
-import io.synod.answer.ValuePage;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.Roster;
@@ -11,6 +10,7 @@ import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.read.LogFeed;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
+import io.synod.response.ValuePage;
 import io.synod.udp.address.PeerAddress;
 import java.time.Duration;
 import java.util.HashSet;

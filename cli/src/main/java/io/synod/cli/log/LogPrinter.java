@@ -1,6 +1,5 @@
 package io.synod.cli.log;
 
-import io.synod.answer.ValuePage;
 import io.synod.cli.remote.CatchUp;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.shared.CommandFailure;
@@ -15,6 +14,7 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
+import io.synod.response.ValuePage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -408,7 +408,7 @@ final class LogPrinter implements LogFeed.Consumer {
     private boolean askWhyNothingComes() {
         JsonCalls learner = source.learner();
         LogFeed feed = source.feed();
-        JsonCalls.Answer answer;
+        JsonCalls.Response answer;
         try {
             answer = learner.getLocal(firstValueAt(feed.from()) + (feed.log().isKnown() ? "&log=" + feed.log() : ""),
                     ANSWER_MAX);

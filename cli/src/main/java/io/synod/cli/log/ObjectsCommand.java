@@ -1,10 +1,9 @@
 package io.synod.cli.log;
 
-import io.synod.answer.CheckpointInfo;
 import io.synod.cli.remote.AccessOption;
-import io.synod.cli.remote.AnswerReader;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
+import io.synod.cli.remote.ResponseReader;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Subcommand;
@@ -15,6 +14,7 @@ import io.synod.internal.append.Callbacks;
 import io.synod.internal.read.learner.Learners;
 import io.synod.internal.replicate.admin.ObjectAdmin;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.response.CheckpointInfo;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -163,14 +163,14 @@ public final class ObjectsCommand extends Subcommand {
         Map<String, Listed> newest = new TreeMap<>();
         List<CommandFailure> failures = new ArrayList<>();
         List<JsonCalls> learners = access.answeringLearners();
-        for (HedgedCalls.Outcome<JsonCalls, JsonCalls.Answer> outcome : new HedgedCalls().<JsonCalls,
-                JsonCalls.Answer>all(learners,
+        for (HedgedCalls.Outcome<JsonCalls, JsonCalls.Response> outcome : new HedgedCalls().<JsonCalls,
+                JsonCalls.Response>all(learners,
                         learner -> learner.get("/api/checkpoints?all=true", ANSWER_MAX), graceNanos)) {
             switch (outcome) {
-                case HedgedCalls.Answered(_, JsonCalls.Answer answer) when answer.isOk() ->
-                        answer.body().forEach(one -> add(AnswerReader.read(one, CheckpointInfo.class), newest));
-                case HedgedCalls.Answered(_, JsonCalls.Answer answer) ->
-                        failures.add(new CommandFailure(TrimCommand.status(answer.status()), answer.problem()));
+                case HedgedCalls.Answered(_, JsonCalls.Response response) when response.isOk() ->
+                        response.body().forEach(one -> add(ResponseReader.read(one, CheckpointInfo.class), newest));
+                case HedgedCalls.Answered(_, JsonCalls.Response response) ->
+                        failures.add(new CommandFailure(TrimCommand.status(response.status()), response.problem()));
                 case HedgedCalls.Failed(JsonCalls learner, IOException why) -> failures.add(learner.unreachable(why));
                 case HedgedCalls.Late(JsonCalls learner) ->
                         failures.add(learner.unreachable(new IOException("it is late")));

@@ -1,9 +1,6 @@
 package io.synod.cli.log;
 
 import io.synod.acceptor.view.RejoinRemedy;
-import io.synod.answer.Members;
-import io.synod.answer.Problem;
-import io.synod.answer.RejoinStatus;
 import io.synod.cli.remote.ClusterOption;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.MembersCalls;
@@ -15,6 +12,9 @@ import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.message.AcceptorBeacon;
+import io.synod.response.Members;
+import io.synod.response.Problem;
+import io.synod.response.RejoinStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,31 +84,31 @@ public final class RejoinCommand extends Subcommand {
 
     /** Tells it to rejoin; returns false if it does not know yet what it has lost. */
     private boolean tell(JsonCalls rest, ClusterFile file) {
-        JsonCalls.Answer answer = rest.ask(PATH, "{}", ANSWER_MAX);
-        if (answer.isOk()) {
+        JsonCalls.Response response = rest.ask(PATH, "{}", ANSWER_MAX);
+        if (response.isOk()) {
             return true;
         }
-        Problem problem = answer.as(Problem.class);
-        if (answer.status() == CONFLICT && problem.acceptorStatus() == AcceptorBeacon.Status.FORMING) {
-            say(answer.problem());
+        Problem problem = response.as(Problem.class);
+        if (response.status() == CONFLICT && problem.acceptorStatus() == AcceptorBeacon.Status.FORMING) {
+            say(response.problem());
             return false;
         }
-        if (answer.status() == CONFLICT && problem.remedy() == RejoinRemedy.ADD) {
+        if (response.status() == CONFLICT && problem.remedy() == RejoinRemedy.ADD) {
             // It is not among the members any more, so it is added like a new one.
             new MembersCalls(file, cluster.calls(file), deadline, this::say)
                     .change(Map.of("put", file.addresses().layout().acceptor(id).toString()));
             return true;
         }
         throw new CommandFailure(
-                REFUSED.contains(answer.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED, answer.problem());
+                REFUSED.contains(response.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED, response.problem());
     }
 
     private RejoinStatus look(JsonCalls rest, ClusterFile file) {
-        JsonCalls.Answer answer = rest.ask(PATH, null, ANSWER_MAX);
-        if (!answer.isOk()) {
-            throw new CommandFailure(ExitStatus.FAILED, answer.problem());
+        JsonCalls.Response response = rest.ask(PATH, null, ANSWER_MAX);
+        if (!response.isOk()) {
+            throw new CommandFailure(ExitStatus.FAILED, response.problem());
         }
-        RejoinStatus standing = answer.as(RejoinStatus.class);
+        RejoinStatus standing = response.as(RejoinStatus.class);
         if (!isVoting(standing)) {
             say(standing.reason() + (standing.last() == 0 ? leaderWaitsFor(file) : ""));
         }

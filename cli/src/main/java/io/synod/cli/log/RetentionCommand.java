@@ -1,6 +1,5 @@
 package io.synod.cli.log;
 
-import io.synod.answer.RetentionStatus;
 import io.synod.cli.remote.ClusterOption;
 import io.synod.cli.remote.RetentionClient;
 import io.synod.cli.remote.RetentionClient.Told;
@@ -11,6 +10,7 @@ import io.synod.cli.shared.Subcommand;
 import io.synod.cli.shared.TextTable;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.RetentionLimits;
+import io.synod.response.RetentionStatus;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.util.List;
@@ -154,7 +154,7 @@ public final class RetentionCommand extends Subcommand {
             out.println("An operator has dropped the log before instance " + status.droppedBefore() + ".");
         }
         if (status.chosen().isEmpty()) {
-            out.println("Nobody has chosen a limit. 'synod retention set' chooses one.");
+            out.println("No limit is set. To set one, run 'synod retention set'.");
         }
     }
 

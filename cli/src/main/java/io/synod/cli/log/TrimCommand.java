@@ -1,8 +1,5 @@
 package io.synod.cli.log;
 
-import io.synod.answer.Problem;
-import io.synod.answer.ProblemType;
-import io.synod.answer.TrimResult;
 import io.synod.cli.remote.ClusterOption;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeResponse;
@@ -13,6 +10,9 @@ import io.synod.cli.shared.Subcommand;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.RoleType;
+import io.synod.response.Problem;
+import io.synod.response.ProblemType;
+import io.synod.response.TrimResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -63,11 +63,11 @@ public final class TrimCommand extends Subcommand {
     @Override
     protected void execute() {
         Ranges.atLeast("N", instance, 1);
-        JsonCalls.Answer answer = ask(cluster.read());
-        if (!answer.isOk()) {
-            throw new CommandFailure(status(answer.status()), answer.problem());
+        JsonCalls.Response response = ask(cluster.read());
+        if (!response.isOk()) {
+            throw new CommandFailure(status(response.status()), response.problem());
         }
-        out().println(text(answer.as(TrimResult.class)));
+        out().println(text(response.as(TrimResult.class)));
     }
 
     private String request() {
@@ -80,13 +80,13 @@ public final class TrimCommand extends Subcommand {
     }
 
     /** Asks one learner after the other, until one may trim. */
-    private JsonCalls.Answer ask(ClusterFile file) {
+    private JsonCalls.Response ask(ClusterFile file) {
         Iterator<NodeResponse> learners = candidates(file).iterator();
         while (true) {
             JsonCalls rest = new JsonCalls(learners.next(), cluster.calls(file));
-            JsonCalls.Answer answer = rest.ask("/actuator/trim", request(), ANSWER_MAX);
-            if (!learners.hasNext() || answer.as(Problem.class).type() != ProblemType.MAY_NOT_TRIM) {
-                return answer;
+            JsonCalls.Response response = rest.ask("/actuator/trim", request(), ANSWER_MAX);
+            if (!learners.hasNext() || response.as(Problem.class).type() != ProblemType.MAY_NOT_TRIM) {
+                return response;
             }
         }
     }

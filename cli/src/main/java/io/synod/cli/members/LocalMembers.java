@@ -1,6 +1,5 @@
 package io.synod.cli.members;
 
-import io.synod.answer.Members;
 import io.synod.cli.cluster.ClusterPlan;
 import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.LocalCluster;
@@ -16,6 +15,7 @@ import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
+import io.synod.response.Members;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

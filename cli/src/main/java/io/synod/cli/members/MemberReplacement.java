@@ -1,6 +1,5 @@
 package io.synod.cli.members;
 
-import io.synod.answer.Members;
 import io.synod.cli.remote.MembersCalls;
 import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.NodeView;
@@ -14,6 +13,7 @@ import io.synod.health.Survey;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.response.Members;
 import io.synod.udp.address.PeerAddress;
 import java.time.Duration;
 import java.util.List;

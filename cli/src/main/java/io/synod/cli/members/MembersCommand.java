@@ -1,7 +1,5 @@
 package io.synod.cli.members;
 
-import io.synod.answer.MemberInfo;
-import io.synod.answer.Members;
 import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.remote.ClusterOption;
@@ -20,6 +18,8 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.property.Ranges;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
+import io.synod.response.MemberInfo;
+import io.synod.response.Members;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.io.PrintWriter;

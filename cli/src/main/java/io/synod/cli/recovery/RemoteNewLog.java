@@ -1,6 +1,5 @@
 package io.synod.cli.recovery;
 
-import io.synod.answer.StagedLevel;
 import io.synod.backup.FileSum;
 import io.synod.cli.backup.Backup;
 import io.synod.cli.backup.BackupCheck;
@@ -23,6 +22,7 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
+import io.synod.response.StagedLevel;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -152,12 +152,12 @@ final class RemoteNewLog {
     }
 
     /** @param otherwise describes the state in which the cluster is left if the step fails */
-    private JsonCalls.Answer step(NodeResponse member, String step, Function<NodeResponse, String> data,
+    private JsonCalls.Response step(NodeResponse member, String step, Function<NodeResponse, String> data,
             String otherwise) {
         JsonCalls rest = new JsonCalls(member, calls);
         String request = order.deepCopy().put("step", step).put("learner", data.apply(member)).toString();
         try {
-            JsonCalls.Answer answer = rest.post(PATH, request, step.equals("stage") ? STAGE_MAX : ANSWER_MAX);
+            JsonCalls.Response answer = rest.post(PATH, request, step.equals("stage") ? STAGE_MAX : ANSWER_MAX);
             require(rest, answer, otherwise);
             return answer;
         } catch (IOException e) {
@@ -165,7 +165,7 @@ final class RemoteNewLog {
         }
     }
 
-    private static void require(JsonCalls rest, JsonCalls.Answer answer, String otherwise) {
+    private static void require(JsonCalls rest, JsonCalls.Response answer, String otherwise) {
         if (answer.status() == NOT_FOUND) {
             throw new CommandFailure(ExitStatus.REFUSED,
                     rest.name() + " is embedded, and begins"

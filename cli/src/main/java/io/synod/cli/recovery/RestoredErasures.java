@@ -1,12 +1,12 @@
 package io.synod.cli.recovery;
 
-import io.synod.answer.ErasureList;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeResponse;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.shared.Pause;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.membership.Continuation;
+import io.synod.response.ErasureList;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

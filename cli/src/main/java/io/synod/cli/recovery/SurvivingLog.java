@@ -1,7 +1,6 @@
 package io.synod.cli.recovery;
 
 import io.synod.acceptor.view.AcceptorView;
-import io.synod.answer.LogSummary;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
@@ -11,6 +10,7 @@ import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
+import io.synod.response.LogSummary;
 import io.synod.retention.Census;
 import io.synod.retention.Holding;
 import java.util.ArrayList;

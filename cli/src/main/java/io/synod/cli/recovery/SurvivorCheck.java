@@ -41,12 +41,12 @@ final class SurvivorCheck {
 
     private static Optional<String> failureOf(JsonCalls learner, Progress progress) {
         try {
-            JsonCalls.Answer answer = learner.post("/actuator/backup", "{\"check\":true}", CHECK_MAX);
-            if (NOT_OFFERED.contains(answer.status())) {
-                progress.line("warning: " + learner.name() + " has not checked its store: " + answer.problem());
+            JsonCalls.Response response = learner.post("/actuator/backup", "{\"check\":true}", CHECK_MAX);
+            if (NOT_OFFERED.contains(response.status())) {
+                progress.line("warning: " + learner.name() + " has not checked its store: " + response.problem());
                 return Optional.empty();
             }
-            return answer.isOk() ? Optional.empty() : Optional.of(learner.name() + ": " + answer.problem());
+            return response.isOk() ? Optional.empty() : Optional.of(learner.name() + ": " + response.problem());
         } catch (IOException e) {
             return Optional.of(learner.name() + " does not answer: " + CommandFailure.text(e));
         }

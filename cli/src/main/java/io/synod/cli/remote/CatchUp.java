@@ -9,7 +9,7 @@ import java.time.Duration;
  *
  * @param answer what the learner has said
  */
-public record CatchUp(JsonCalls.Answer answer) {
+public record CatchUp(JsonCalls.Response answer) {
 
     private static final String READ_INDEX = "/api/position?wait=5000";
     private static final Duration ANSWER_MAX = Duration.ofSeconds(10);

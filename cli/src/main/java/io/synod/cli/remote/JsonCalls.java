@@ -1,6 +1,5 @@
 package io.synod.cli.remote;
 
-import io.synod.answer.Problem;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.http.Endpoint;
@@ -8,6 +7,7 @@ import io.synod.cluster.http.HttpEndpoint;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.Learners;
+import io.synod.response.Problem;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -21,26 +21,26 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Calls one service over HTTP or within a connection, and reads its answers as JSON. */
+/** Calls one service over HTTP or within a connection, and reads its responses as JSON. */
 public final class JsonCalls {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
     /** What came back; the body is a JSON null if it is no JSON. */
-    public record Answer(int status, JsonNode body) {
+    public record Response(int status, JsonNode body) {
 
-        private static final Answer NONE = new Answer(0, JsonNodeFactory.instance.nullNode());
+        private static final Response NONE = new Response(0, JsonNodeFactory.instance.nullNode());
 
         public boolean isOk() {
             return status / 100 == 2;
         }
 
-        /** Returns the body as the record that the node has written ({@link AnswerReader}). */
+        /** Returns the body as the record that the node has written ({@link ResponseReader}). */
         public <T extends Record> T as(Class<T> type) {
-            return AnswerReader.read(body, type);
+            return ResponseReader.read(body, type);
         }
 
-        /** Returns the body as {@link #as} does; null unless the answer is a success. */
+        /** Returns the body as {@link #as} does; null unless the response is a success. */
         public <T extends Record> @Nullable T ifOk(Class<T> type) {
             return isOk() ? as(type) : null;
         }
@@ -114,19 +114,19 @@ public final class JsonCalls {
     /**
      * Gets a path.
      *
-     * @param wait how long to wait for the answer
+     * @param wait how long to wait for the response
      * @throws IOException if there is none
      */
-    public Answer get(String path, Duration wait) throws IOException {
+    public Response get(String path, Duration wait) throws IOException {
         return call(path, null, wait);
     }
 
     /** Gets a path as {@link #get} does, but returns the status 0 if the service does not answer. */
-    public Answer tryGet(String path, Duration wait) {
+    public Response tryGet(String path, Duration wait) {
         try {
             return get(path, wait);
         } catch (IOException _) {
-            return Answer.NONE;
+            return Response.NONE;
         }
     }
 
@@ -135,33 +135,33 @@ public final class JsonCalls {
      *
      * @param path a read that takes the parameter {@code linearizable}, with a query
      */
-    public Answer getLocal(String path, Duration wait) throws IOException {
-        Answer answer = get(path + "&linearizable=false", wait);
+    public Response getLocal(String path, Duration wait) throws IOException {
+        Response response = get(path + "&linearizable=false", wait);
         // Version 0.7.0 lacks the parameter for erasures, and asks no quorum there.
-        return answer.status() == HttpURLConnection.HTTP_BAD_REQUEST && answer.problem().contains("'linearizable'")
-                ? get(path, wait) : answer;
+        return response.status() == HttpURLConnection.HTTP_BAD_REQUEST && response.problem().contains("'linearizable'")
+                ? get(path, wait) : response;
     }
 
     /** Gets as {@link #getLocal} does, but returns the status 0 if the learner does not answer. */
-    public Answer tryGetLocal(String path, Duration wait) {
+    public Response tryGetLocal(String path, Duration wait) {
         try {
             return getLocal(path, wait);
         } catch (IOException _) {
-            return Answer.NONE;
+            return Response.NONE;
         }
     }
 
     /** Posts JSON, otherwise as {@link #get}. */
-    public Answer post(String path, String json, Duration wait) throws IOException {
+    public Response post(String path, String json, Duration wait) throws IOException {
         return call(path, json, wait);
     }
 
     /**
-     * Gets a path, or posts JSON if there is some, for a command that cannot go on without an answer.
+     * Gets a path, or posts JSON if there is some, for a command that cannot go on without a response.
      *
      * @throws CommandFailure if there is none
      */
-    public Answer ask(String path, @Nullable String json, Duration wait) {
+    public Response ask(String path, @Nullable String json, Duration wait) {
         try {
             return call(path, json, wait);
         } catch (IOException e) {
@@ -169,12 +169,12 @@ public final class JsonCalls {
         }
     }
 
-    private Answer call(String path, @Nullable String json, Duration wait) throws IOException {
+    private Response call(String path, @Nullable String json, Duration wait) throws IOException {
         try {
-            return answer(endpoint.call(path, json, wait));
+            return response(endpoint.call(path, json, wait));
         } catch (Failure.Denied e) {
             // Commands treat a connection's refusal like a refusal over HTTP.
-            return new Answer(HttpURLConnection.HTTP_FORBIDDEN,
+            return new Response(HttpURLConnection.HTTP_FORBIDDEN,
                     JsonNodeFactory.instance.objectNode().put("detail", e.getMessage()));
         }
     }
@@ -184,21 +184,21 @@ public final class JsonCalls {
      *
      * @param wait for how long nothing may come
      */
-    public Answer download(String path, ServiceCalls.BodyReader reader, Duration wait) throws IOException {
-        return answer(http().calls().download(address(), path, reader, wait));
+    public Response download(String path, ServiceCalls.BodyReader reader, Duration wait) throws IOException {
+        return response(http().calls().download(address(), path, reader, wait));
     }
 
     /** Puts a file, otherwise as {@link #get}. */
-    public Answer upload(String path, Path file, Duration wait) throws IOException {
-        return answer(http().calls().upload(address(), path, file, wait));
+    public Response upload(String path, Path file, Duration wait) throws IOException {
+        return response(http().calls().upload(address(), path, file, wait));
     }
 
-    private static Answer answer(ServiceCalls.Answer answer) {
+    private static Response response(ServiceCalls.Response response) {
         try {
-            JsonNode node = JSON.readTree(answer.body());
-            return new Answer(answer.status(), node.isMissingNode() ? JsonNodeFactory.instance.nullNode() : node);
+            JsonNode node = JSON.readTree(response.body());
+            return new Response(response.status(), node.isMissingNode() ? JsonNodeFactory.instance.nullNode() : node);
         } catch (JacksonException _) {
-            return new Answer(answer.status(), JsonNodeFactory.instance.nullNode());
+            return new Response(response.status(), JsonNodeFactory.instance.nullNode());
         }
     }
 
@@ -209,7 +209,7 @@ public final class JsonCalls {
                 + (isByUrl() ? "" : "; 'synod status' says what runs"), cause);
     }
 
-    /** What to do about an answer that is a matter of the token, to be added to a message; empty for any other. */
+    /** What to do about a response that is a matter of the token, to be added to a message; empty for any other. */
     public static String hint(int status) {
         return status == 401
                 ? "; --token-file or " + ServiceCalls.TOKEN_FILE + " names the file with a token"

@@ -22,11 +22,11 @@ public record LogExtent(LogId log, long firstInstance, int valueBytesMax) {
     /** @throws CommandFailure if the learner does not say it */
     public static LogExtent at(JsonCalls learner) {
         try {
-            ServiceCalls.Answer answer = learner.endpoint().call("/peer/extent", null, ANSWER_MAX);
+            ServiceCalls.Response response = learner.endpoint().call("/peer/extent", null, ANSWER_MAX);
             // The numbers are the log's id, the first and the last instance, and the limit.
-            LongBuffer numbers = ByteBuffer.wrap(answer.body()).asLongBuffer();
-            if (answer.status() != HttpURLConnection.HTTP_OK || numbers.remaining() < 4) {
-                throw new IOException(HttpStreamCalls.refusal(answer.status(), answer.body()));
+            LongBuffer numbers = ByteBuffer.wrap(response.body()).asLongBuffer();
+            if (response.status() != HttpURLConnection.HTTP_OK || numbers.remaining() < 4) {
+                throw new IOException(HttpStreamCalls.refusal(response.status(), response.body()));
             }
             return new LogExtent(new LogId(numbers.get(0)), numbers.get(1), Math.toIntExact(numbers.get(3)));
         } catch (IOException e) {

@@ -1,6 +1,5 @@
 package io.synod.cli.remote;
 
-import io.synod.answer.NodeDescriptor.MembersInfo;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.cluster.property.PaxosProperties;
@@ -9,6 +8,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.membership.Continuation;
+import io.synod.response.NodeDescriptor.MembersInfo;
 import io.synod.udp.address.PeerAddress;
 import java.time.Duration;
 import java.util.ArrayList;

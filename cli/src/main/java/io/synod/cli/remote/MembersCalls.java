@@ -1,7 +1,5 @@
 package io.synod.cli.remote;
 
-import io.synod.answer.Members;
-import io.synod.answer.ProposedChange;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
@@ -9,6 +7,8 @@ import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.RoleType;
+import io.synod.response.Members;
+import io.synod.response.ProposedChange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
@@ -135,11 +135,11 @@ public final class MembersCalls {
     }
 
     private static @Nullable Members look(JsonCalls proposer) {
-        JsonCalls.Answer answer = proposer.tryGet(PATH, LOOK_MAX);
-        if (REFUSED.contains(answer.status())) {
-            throw new CommandFailure(ExitStatus.REFUSED, answer.problem());
+        JsonCalls.Response response = proposer.tryGet(PATH, LOOK_MAX);
+        if (REFUSED.contains(response.status())) {
+            throw new CommandFailure(ExitStatus.REFUSED, response.problem());
         }
-        return answer.ifOk(Members.class);
+        return response.ifOk(Members.class);
     }
 
     /** Puts a member in, removes one, or does both, as {@link #change(Map)} does. Null is what is not given. */
@@ -213,26 +213,26 @@ public final class MembersCalls {
 
     /** Returns false if the proposer that is asked has lost its leadership in another way. */
     private static boolean handOver(JsonCalls rest, int id) {
-        JsonCalls.Answer answer;
+        JsonCalls.Response response;
         try {
-            answer = rest.post(PATH + "/leader", JsonNodeFactory.instance.objectNode().put("leader", id).toString(),
+            response = rest.post(PATH + "/leader", JsonNodeFactory.instance.objectNode().put("leader", id).toString(),
                     ANSWER_MAX);
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.UNKNOWN,
                     rest.name() + " did not answer: 'synod members' says who leads", e);
         }
-        if (answer.isOk()) {
+        if (response.isOk()) {
             return true;
         }
-        Members view = answer.status() == CONFLICT ? look(rest) : null;
+        Members view = response.status() == CONFLICT ? look(rest) : null;
         if (view != null && !view.leads()) {
             return false;
         }
-        throw switch (answer.status()) {
+        throw switch (response.status()) {
             case GATEWAY_TIMEOUT ->
-                    new CommandFailure(ExitStatus.UNKNOWN, answer.problem() + "; 'synod members' says who leads");
-            default -> new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED,
-                    "the leader has not handed over: " + answer.problem());
+                    new CommandFailure(ExitStatus.UNKNOWN, response.problem() + "; 'synod members' says who leads");
+            default -> new CommandFailure(REFUSED.contains(response.status()) ? ExitStatus.REFUSED : ExitStatus.FAILED,
+                    "the leader has not handed over: " + response.problem());
         };
     }
 
@@ -280,22 +280,22 @@ public final class MembersCalls {
             return OptionalInt.empty();
         }
         try {
-            JsonCalls.Answer answer = rest.post(PATH, request, ANSWER_MAX);
-            if (answer.isOk()) {
-                ProposedChange proposed = answer.as(ProposedChange.class);
+            JsonCalls.Response response = rest.post(PATH, request, ANSWER_MAX);
+            if (response.isOk()) {
+                ProposedChange proposed = response.as(ProposedChange.class);
                 if (proposed.warning() != null) {
                     warnings.accept("warning: " + proposed.warning());
                 }
                 return OptionalInt.of(proposed.number());
             }
-            if (answer.body().path("lastCopy").asBoolean(false)) {
-                throw new CommandFailure(ExitStatus.REFUSED, answer.problem(), new LastCopyException());
+            if (response.body().path("lastCopy").asBoolean(false)) {
+                throw new CommandFailure(ExitStatus.REFUSED, response.problem(), new LastCopyException());
             }
-            if (answer.status() == CONFLICT && !takesChanges(look(rest))) {
+            if (response.status() == CONFLICT && !takesChanges(look(rest))) {
                 return OptionalInt.empty();
             }
-            throw new CommandFailure(REFUSED.contains(answer.status()) ? ExitStatus.REFUSED
-                    : answer.status() == 400 ? ExitStatus.USAGE : ExitStatus.FAILED, answer.problem());
+            throw new CommandFailure(REFUSED.contains(response.status()) ? ExitStatus.REFUSED
+                    : response.status() == 400 ? ExitStatus.USAGE : ExitStatus.FAILED, response.problem());
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.UNKNOWN,
                     rest.name() + " did not answer: 'synod members' says whether it was done", e);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeResponse(NodeId node, PeerAddress udp, PeerAddress http, Survey.Answer<NodeView> answer) {
 
-    /** Returns the node's answer to {@code GET /actuator/paxos}; {@link NodeView#NONE} if it gave none. */
+    /** Returns the node's response to {@code GET /actuator/paxos}; {@link NodeView#NONE} if it gave none. */
     public NodeView view() {
         NodeView view = answer.view();
         return view == null ? NodeView.NONE : view;

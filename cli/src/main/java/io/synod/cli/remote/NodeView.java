@@ -1,13 +1,6 @@
 package io.synod.cli.remote;
 
 import io.synod.acceptor.view.AcceptorView;
-import io.synod.answer.HistoryStatus;
-import io.synod.answer.NodeDescriptor;
-import io.synod.answer.NodeDescriptor.ClusterInfo;
-import io.synod.answer.NodeDescriptor.KeyInfo;
-import io.synod.answer.NodeDescriptor.LevelRange;
-import io.synod.answer.NodeDescriptor.MembersInfo;
-import io.synod.answer.NodeDescriptor.NodeInfo;
 import io.synod.client.view.ClientView;
 import io.synod.health.ServiceView;
 import io.synod.learner.view.LearnerView;
@@ -15,6 +8,13 @@ import io.synod.proposer.ProposerView;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.message.AcceptorBeacon;
+import io.synod.response.HistoryStatus;
+import io.synod.response.NodeDescriptor;
+import io.synod.response.NodeDescriptor.ClusterInfo;
+import io.synod.response.NodeDescriptor.KeyInfo;
+import io.synod.response.NodeDescriptor.LevelRange;
+import io.synod.response.NodeDescriptor.MembersInfo;
+import io.synod.response.NodeDescriptor.NodeInfo;
 import io.synod.retention.Holding;
 import io.synod.retention.HoldingLines;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** A node's answer to {@code GET /actuator/paxos}, with the view of each role as its record. Thread-safe. */
+/** A node's response to {@code GET /actuator/paxos}, with the view of each role as its record. Thread-safe. */
 public final class NodeView {
 
     /** The view of a node that gave none. It has no role, and its texts and lists are empty. */
@@ -42,7 +42,7 @@ public final class NodeView {
 
     public NodeView(JsonNode json) {
         this.json = json;
-        descriptor = AnswerReader.read(json, NodeDescriptor.class);
+        descriptor = ResponseReader.read(json, NodeDescriptor.class);
         acceptor = role(descriptor, RoleType.ACCEPTOR, AcceptorView.class);
         proposer = role(descriptor, RoleType.PROPOSER, ProposerView.class);
         learner = role(descriptor, RoleType.LEARNER, LearnerView.class);
@@ -51,14 +51,14 @@ public final class NodeView {
 
     /** Returns null also for a role that has failed to give its view, since the node then sends a text. */
     private static <T extends Record> @Nullable T role(NodeDescriptor descriptor, RoleType role, Class<T> type) {
-        return AnswerReader.readPart(descriptor.roles().get(NodeDescriptor.keyOf(role)), type);
+        return ResponseReader.readPart(descriptor.roles().get(NodeDescriptor.keyOf(role)), type);
     }
 
     public boolean isNone() {
         return json.isMissingNode();
     }
 
-    /** Returns the answer in the form from which health is judged, which keeps the states of later versions. */
+    /** Returns the response in the form from which health is judged, which keeps the states of later versions. */
     public ServiceView fields() {
         return pointer -> json.at(pointer).asString("");
     }

@@ -1,10 +1,10 @@
 package io.synod.cli.remote;
 
-import io.synod.answer.RetentionStatus;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.http.ServiceCalls;
+import io.synod.response.RetentionStatus;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -47,10 +47,10 @@ public record RetentionClient(Roster roster, ServiceCalls calls) {
             JsonCalls learner = new JsonCalls(node, calls);
             String name = node.node().toString();
             try {
-                JsonCalls.Answer answer = learner.get("/api/retention" + query, ANSWER_MAX);
+                JsonCalls.Response response = learner.get("/api/retention" + query, ANSWER_MAX);
                 hasAnswer = true;
-                all.add(answer.isOk() ? new Told(learner, name, answer.as(RetentionStatus.class), "")
-                        : new Told(learner, name, null, answer.problem()));
+                all.add(response.isOk() ? new Told(learner, name, response.as(RetentionStatus.class), "")
+                        : new Told(learner, name, null, response.problem()));
             } catch (IOException _) {
                 all.add(new Told(learner, name, null, "it does not answer"));
             }
@@ -88,22 +88,22 @@ public record RetentionClient(Roster roster, ServiceCalls calls) {
     private static RetentionStatus change(List<Told> learners, ObjectNode body) {
         String refusal = "";
         for (Told told : learners.stream().filter(one -> one.status != null).toList()) {
-            JsonCalls.Answer answer;
+            JsonCalls.Response response;
             try {
-                answer = told.learner.post("/api/retention", body.toString(), CHANGE_MAX);
+                response = told.learner.post("/api/retention", body.toString(), CHANGE_MAX);
             } catch (IOException e) {
                 throw new CommandFailure(ExitStatus.UNKNOWN, told.learner + " has not answered, so the retention may"
                         + " or may not be changed; repeating the command is harmless", e);
             }
-            if (answer.isOk()) {
-                return answer.as(RetentionStatus.class);
+            if (response.isOk()) {
+                return response.as(RetentionStatus.class);
             }
-            refusal = told.name + ": " + answer.problem();
-            if (answer.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
+            refusal = told.name + ": " + response.problem();
+            if (response.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT) {
                 throw new CommandFailure(ExitStatus.UNKNOWN, refusal);
             }
-            if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND
-                    && answer.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
+            if (response.status() != HttpURLConnection.HTTP_NOT_FOUND
+                    && response.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
                 break;
             }
         }

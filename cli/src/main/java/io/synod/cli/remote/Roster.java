@@ -1,6 +1,5 @@
 package io.synod.cli.remote;
 
-import io.synod.answer.NodeDescriptor.KeyInfo;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.Pause;
@@ -15,6 +14,7 @@ import io.synod.protocol.StorageId;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.membership.Member;
 import io.synod.protocol.membership.Membership;
+import io.synod.response.NodeDescriptor.KeyInfo;
 import io.synod.udp.address.PeerAddress;
 import java.time.Duration;
 import java.util.ArrayList;

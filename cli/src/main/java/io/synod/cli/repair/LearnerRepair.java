@@ -1,6 +1,5 @@
 package io.synod.cli.repair;
 
-import io.synod.answer.RepairStep;
 import io.synod.backup.BackupLayout;
 import io.synod.backup.FileSum;
 import io.synod.cli.remote.JsonCalls;
@@ -9,6 +8,7 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.shared.OnSignal;
 import io.synod.cli.shared.Progress;
 import io.synod.protocol.InstanceRanges;
+import io.synod.response.RepairStep;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -73,7 +73,7 @@ final class RepairedCluster {
     }
 
     /** @throws CommandFailure unless the answer is a success */
-    static JsonCalls.Answer require(JsonCalls learner, JsonCalls.Answer answer) {
+    static JsonCalls.Response require(JsonCalls learner, JsonCalls.Response answer) {
         if (answer.isOk()) {
             return answer;
         }

@@ -1,7 +1,5 @@
 package io.synod.cli.repair;
 
-import io.synod.answer.HistoryStatus;
-import io.synod.answer.ScrubBegun;
 import io.synod.cli.remote.ClusterOption;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeResponse;
@@ -11,6 +9,8 @@ import io.synod.cli.shared.Pause;
 import io.synod.cli.shared.Progress;
 import io.synod.cli.shared.Subcommand;
 import io.synod.protocol.RoleType;
+import io.synod.response.HistoryStatus;
+import io.synod.response.ScrubBegun;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,12 +102,12 @@ public final class ScrubCommand extends Subcommand {
 
     private void checkNode(JsonCalls calls) {
         try {
-            JsonCalls.Answer answer = calls.ask("/actuator/scrub/node", "{}", RepairedCluster.ANSWER_MAX);
-            if (answer.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+            JsonCalls.Response response = calls.ask("/actuator/scrub/node", "{}", RepairedCluster.ANSWER_MAX);
+            if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
                 err().println(calls + " checks no acceptor's store and no write-ahead log: it does not expose the"
                         + " endpoint scrub");
             } else {
-                var _ = RepairedCluster.require(calls, answer);
+                var _ = RepairedCluster.require(calls, response);
             }
         } catch (CommandFailure e) {
             failures.add(e);
@@ -116,8 +116,8 @@ public final class ScrubCommand extends Subcommand {
 
     private static WatchedScrub begin(NodeResponse learner, JsonCalls calls) {
         HistoryStatus.ScrubStatus before = Objects.requireNonNull(statusOf(learner).scrub());
-        JsonCalls.Answer answer = calls.ask("/actuator/scrub", "{}", RepairedCluster.ANSWER_MAX);
-        return new WatchedScrub(learner.node(), RepairedCluster.require(calls, answer).as(ScrubBegun.class).pass(),
+        JsonCalls.Response response = calls.ask("/actuator/scrub", "{}", RepairedCluster.ANSWER_MAX);
+        return new WatchedScrub(learner.node(), RepairedCluster.require(calls, response).as(ScrubBegun.class).pass(),
                 before, System.nanoTime());
     }
 

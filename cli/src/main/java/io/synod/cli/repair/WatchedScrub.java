@@ -1,11 +1,11 @@
 package io.synod.cli.repair;
 
-import io.synod.answer.HistoryStatus;
-import io.synod.answer.HistoryStatus.ScrubStatus;
 import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
+import io.synod.response.HistoryStatus;
+import io.synod.response.HistoryStatus.ScrubStatus;
 import io.synod.retention.Census;
 import java.time.Duration;
 import java.util.Locale;

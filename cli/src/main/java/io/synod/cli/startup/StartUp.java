@@ -1,6 +1,5 @@
 package io.synod.cli.startup;
 
-import io.synod.answer.NodeDescriptor;
 import io.synod.cli.cluster.ClassArchive;
 import io.synod.cli.cluster.ClusterPlan;
 import io.synod.cli.cluster.DataDirectory;
@@ -21,6 +20,7 @@ import io.synod.cli.status.LocalServices;
 import io.synod.cli.status.ServiceState;
 import io.synod.cluster.RetentionLimits;
 import io.synod.protocol.RoleType;
+import io.synod.response.NodeDescriptor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -249,7 +249,7 @@ public final class StartUp {
 
     /** A node that has stopped for good keeps running to report the reason, and never becomes ready. */
     private void requireNotFailed(ServiceName service) {
-        JsonCalls.Answer paxos = http.get(plan.httpPort(service), "/actuator/paxos");
+        JsonCalls.Response paxos = http.get(plan.httpPort(service), "/actuator/paxos");
         String failure = paxos == null || !paxos.isOk() ? null : paxos.as(NodeDescriptor.class).loop().failure();
         if (failure != null) {
             throw new CommandFailure(ExitStatus.FAILED, service + " has stopped: " + failure);

@@ -1,7 +1,5 @@
 package io.synod.cli.status;
 
-import io.synod.answer.HistoryStatus;
-import io.synod.answer.LogSummary;
 import io.synod.cli.cluster.ClusterPlan;
 import io.synod.cli.cluster.DataDirectory;
 import io.synod.cli.cluster.ServiceName;
@@ -17,6 +15,8 @@ import io.synod.health.Survey;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
+import io.synod.response.HistoryStatus;
+import io.synod.response.LogSummary;
 import io.synod.udp.address.PeerAddress;
 import java.io.PrintWriter;
 import java.util.ArrayList;

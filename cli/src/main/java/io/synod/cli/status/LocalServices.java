@@ -1,10 +1,9 @@
 package io.synod.cli.status;
 
-import io.synod.answer.Health;
 import io.synod.cli.cluster.ClusterPlan;
-import io.synod.cli.remote.AnswerReader;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.NodeView;
+import io.synod.cli.remote.ResponseReader;
 import io.synod.cli.remote.Roster;
 import io.synod.cli.remote.Surveys;
 import io.synod.cli.shared.CommandFailure;
@@ -13,6 +12,7 @@ import io.synod.cli.shared.Pause;
 import io.synod.cluster.ClusterFile;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.health.Survey;
+import io.synod.response.Health;
 import io.synod.udp.address.PeerAddress;
 import java.time.Duration;
 import java.util.List;
@@ -31,9 +31,9 @@ public record LocalServices(ServiceCalls calls, Duration timeout) {
     private static final String READINESS = "/actuator/health/readiness";
 
     /** Gets a path of a service; null if nobody answers there in time. */
-    public JsonCalls.@Nullable Answer get(int port, String path) {
-        JsonCalls.Answer answer = new JsonCalls("the service", here(port), calls).tryGet(path, timeout);
-        return answer.status() == 0 ? null : answer;
+    public JsonCalls.@Nullable Response get(int port, String path) {
+        JsonCalls.Response response = new JsonCalls("the service", here(port), calls).tryGet(path, timeout);
+        return response.status() == 0 ? null : response;
     }
 
     public static PeerAddress here(int port) {
@@ -84,19 +84,19 @@ public record LocalServices(ServiceCalls calls, Duration timeout) {
 
     /** Returns whether a service has announced that it stops, or answers no more. */
     boolean isStopping(PeerAddress service) {
-        JsonCalls.Answer info = new JsonCalls("the service", service, calls).tryGet("/actuator/info", timeout);
+        JsonCalls.Response info = new JsonCalls("the service", service, calls).tryGet("/actuator/info", timeout);
         return info.status() == 0 || info.body().path("stopping").asBoolean(false);
     }
 
     /** Returns whether the service at a port is ready, or reports that it was removed and will not become ready. */
     public boolean hasStarted(int port) {
-        JsonCalls.Answer answer = get(port, READINESS);
-        return answer != null && (answer.isOk() || isRemoved(answer.as(Health.class)));
+        JsonCalls.Response response = get(port, READINESS);
+        return response != null && (response.isOk() || isRemoved(response.as(Health.class)));
     }
 
     private static boolean isRemoved(Health readiness) {
         Map<String, Object> components = readiness.components();
-        Health removal = components == null ? null : AnswerReader.readPart(components.get("removal"), Health.class);
+        Health removal = components == null ? null : ResponseReader.readPart(components.get("removal"), Health.class);
         return removal != null && removal.status().equals("OUT_OF_SERVICE");
     }
 }

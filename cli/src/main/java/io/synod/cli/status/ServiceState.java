@@ -1,8 +1,6 @@
 package io.synod.cli.status;
 
 import io.synod.acceptor.view.AcceptorView;
-import io.synod.answer.NodeDescriptor.ClusterInfo;
-import io.synod.answer.NodeDescriptor.KeyInfo;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.cluster.ServiceProcess;
 import io.synod.cli.remote.NodeView;
@@ -16,6 +14,8 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
+import io.synod.response.NodeDescriptor.ClusterInfo;
+import io.synod.response.NodeDescriptor.KeyInfo;
 import io.synod.udp.address.PeerAddress;
 import java.time.Duration;
 import java.time.Instant;

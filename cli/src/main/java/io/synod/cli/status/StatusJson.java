@@ -1,11 +1,11 @@
 package io.synod.cli.status;
 
-import io.synod.answer.HistoryCopies;
-import io.synod.answer.HistoryStatus;
 import io.synod.cli.cluster.ServiceProcess;
 import io.synod.health.ClusterReport;
 import io.synod.health.HistoryHealth;
 import io.synod.health.Verdict;
+import io.synod.response.HistoryCopies;
+import io.synod.response.HistoryStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;

@@ -1,7 +1,5 @@
 package io.synod.cli.transfer;
 
-import io.synod.answer.Problem;
-import io.synod.answer.ValuePage;
 import io.synod.cli.log.ControlCharacters;
 import io.synod.cli.log.FilterOptions;
 import io.synod.cli.log.StreamClient;
@@ -22,6 +20,8 @@ import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.read.ReadStart;
+import io.synod.response.Problem;
+import io.synod.response.ValuePage;
 import java.io.BufferedOutputStream;
 import java.io.Console;
 import java.io.FileDescriptor;
@@ -83,8 +83,8 @@ public final class ExportCommand extends Subcommand {
             + "lack acknowledged values and erasures.")
     private boolean isLocal;
 
-    @Option(names = "--skip-erased", description = "Leave erased values out. A log that imports the lines takes their "
-            + "streams for whole. Default: the command fails if a selected value is erased.")
+    @Option(names = "--skip-erased", description = "Leave erased values out. A log that imports the lines does not "
+            + "know that their streams have lost values. Default: the command fails if a selected value is erased.")
     private boolean skipsErased;
 
     @Option(names = {"-q", "--quiet"}, description = "Show no progress.")
@@ -131,16 +131,16 @@ public final class ExportCommand extends Subcommand {
         }
         JsonCalls learner = access.learner(null);
         String time = begin instanceof ReadStart.Since ? begin.toString() : filter.endTime();
-        JsonCalls.Answer answer;
+        JsonCalls.Response response;
         try {
-            answer = learner.getLocal(ValueFilter.firstValueAt(time, streams), ANSWER_MAX);
+            response = learner.getLocal(ValueFilter.firstValueAt(time, streams), ANSWER_MAX);
         } catch (IOException e) {
             throw learner.unreachable(e);
         }
-        if (!answer.isOk()) {
-            throw new CommandFailure(ExitStatus.FAILED, learner.name() + ": " + answer.problem());
+        if (!response.isOk()) {
+            throw new CommandFailure(ExitStatus.FAILED, learner.name() + ": " + response.problem());
         }
-        ValuePage page = answer.as(ValuePage.class);
+        ValuePage page = response.as(ValuePage.class);
         if (begin instanceof ReadStart.Since && !page.complete()) {
             throw new Failure.LogGone("retention may have dropped values from " + time + " on");
         }
@@ -203,8 +203,7 @@ public final class ExportCommand extends Subcommand {
             out.write("this export has failed, because it lacks erased values\n".getBytes(StandardCharsets.UTF_8));
             throw new CommandFailure(ExitStatus.GONE, "the export would lack erased values of "
                     + (streams.isEmpty() ? lines.erasedStreams() + " and perhaps other streams" : streams)
-                    + ", and a log that imports it would take those streams for whole. '--skip-erased' exports what is"
-                    + " left");
+                    + ", and a log that imports it would not know of that loss. '--skip-erased' exports what is left");
         }
         List<String> summary = new ArrayList<>();
         summary.add("exported " + ProgressBar.count(lines.written()) + "; '--from " + lines.next(end)

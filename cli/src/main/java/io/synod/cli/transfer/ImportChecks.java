@@ -1,8 +1,5 @@
 package io.synod.cli.transfer;
 
-import io.synod.answer.ErasureList;
-import io.synod.answer.LogSummary;
-import io.synod.answer.RetentionStatus;
 import io.synod.cli.remote.ClusterAccess;
 import io.synod.cli.remote.JsonCalls;
 import io.synod.cli.remote.LogExtent;
@@ -11,6 +8,9 @@ import io.synod.cli.shared.CommandFailure;
 import io.synod.cli.shared.ExitStatus;
 import io.synod.cli.transfer.ImportComparison.Choice;
 import io.synod.cli.transfer.ImportInput.Step;
+import io.synod.response.ErasureList;
+import io.synod.response.LogSummary;
+import io.synod.response.RetentionStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -60,12 +60,12 @@ final class ImportChecks {
         Set<String> streams = new HashSet<>();
         String query = "after=0";
         while (true) {
-            JsonCalls.Answer answer = learner.ask("/api/erasures?" + query, null, ANSWER_MAX);
-            if (!answer.isOk()) {
+            JsonCalls.Response response = learner.ask("/api/erasures?" + query, null, ANSWER_MAX);
+            if (!response.isOk()) {
                 throw new CommandFailure(ExitStatus.FAILED,
-                        learner.name() + " does not list the erasures: " + answer.problem());
+                        learner.name() + " does not list the erasures: " + response.problem());
             }
-            ErasureList page = answer.as(ErasureList.class);
+            ErasureList page = response.as(ErasureList.class);
             page.erasures().forEach(erasure -> streams.add(erasure.stream()));
             if (!page.more()) {
                 return streams;
@@ -88,12 +88,12 @@ final class ImportChecks {
         String problem = "";
         for (JsonCalls learner : all) {
             try {
-                JsonCalls.Answer answer = learner.get("/api/retention", ANSWER_MAX);
-                if (answer.isOk()) {
-                    RetentionStatus status = answer.as(RetentionStatus.class);
+                JsonCalls.Response response = learner.get("/api/retention", ANSWER_MAX);
+                if (response.isOk()) {
+                    RetentionStatus status = response.as(RetentionStatus.class);
                     return new RetentionRoom(status, Math.max(reportedBytes, status.retainedBytes()));
                 }
-                problem = answer.problem();
+                problem = response.problem();
             } catch (IOException e) {
                 problem = CommandFailure.text(e);
             }

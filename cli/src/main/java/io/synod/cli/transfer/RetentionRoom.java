@@ -1,7 +1,7 @@
 package io.synod.cli.transfer;
 
-import io.synod.answer.RetentionStatus;
 import io.synod.cluster.RetentionLimits;
+import io.synod.response.RetentionStatus;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

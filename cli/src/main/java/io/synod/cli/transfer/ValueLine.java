@@ -18,6 +18,8 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
@@ -82,9 +84,18 @@ final class ValueLine {
         } catch (UnexpectedEndOfInputException e) {
             throw new IllegalArgumentException("its JSON is cut off; each object must be whole on one line", e);
         } catch (JacksonException e) {
-            throw new IllegalArgumentException("it is not valid JSON: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("it " + faultOf(e), e);
         }
         return line;
+    }
+
+    /** Returns what is wrong with JSON, without Jackson's message, which names Jackson's classes and settings. */
+    static String faultOf(JacksonException refusal) {
+        if (refusal instanceof StreamConstraintsException) {
+            return "is nested too deeply, or has too long a name or number";
+        }
+        TokenStreamLocation at = refusal.getLocation();
+        return "is not valid JSON, or repeats a name" + (at == null ? "" : ", near column " + at.getColumnNr());
     }
 
     private void readMember(String name, JsonParser parser, Bytes text) {

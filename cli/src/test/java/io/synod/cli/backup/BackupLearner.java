@@ -2,7 +2,7 @@ package io.synod.cli.backup;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.synod.answer.ProblemType;
+import io.synod.response.ProblemType;
 import io.synod.retention.Holding;
 import io.synod.retention.HoldingLines;
 import java.io.IOException;

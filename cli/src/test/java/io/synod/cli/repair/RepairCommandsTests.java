@@ -3,7 +3,6 @@ package io.synod.cli.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.answer.HistoryStatus;
 import io.synod.backup.BackupLayout;
 import io.synod.cli.SynodCommand;
 import io.synod.cli.remote.StubMember;
@@ -11,6 +10,7 @@ import io.synod.cli.shared.ExitStatus;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeId;
+import io.synod.response.HistoryStatus;
 import io.synod.retention.Census;
 import io.synod.retention.Holding;
 import io.synod.retention.HoldingLines;

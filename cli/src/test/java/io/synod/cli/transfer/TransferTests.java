@@ -149,7 +149,8 @@ class TransferTests {
             {"value":"a"                                | cut off
             {"value":"a"}{"value":"b"}                  | a line of its own
             [{"value":"a"}]                             | array
-            {"value":"a","value":"b"}                   | not valid JSON
+            {"value":"a","value":"b"}                   | repeats a name, near column 2
+            {"value":NaN}                               | it is not valid JSON, or repeats a name, near column 1
             {"value":"a","stream":"s"}                  | did you mean "streams"
             {"value":null}                              | missing or null
             {"value":"a","streams":["s*"]}              | ends in *

@@ -1,6 +1,5 @@
 package io.synod.service.client;
 
-import io.synod.answer.ProblemType;
 import io.synod.boot.submit.AppendProblems;
 import io.synod.boot.submit.AppendRequest;
 import io.synod.boot.submit.PostedWrite;
@@ -14,6 +13,7 @@ import io.synod.node.schema.RecordJson;
 import io.synod.node.sharing.Resource;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.TraceContext;
+import io.synod.response.ProblemType;
 import io.synod.submission.Submissions;
 import io.synod.submission.concurrent.ByteBudget;
 import io.synod.submission.outcome.AppendOutcome;
@@ -64,15 +64,15 @@ final class SubmitHandlers {
 
     /** The body is the value, whatever its content type. */
     void value(Request request) throws IOException {
-        answer(request, false);
+        respond(request, false);
     }
 
     /** The body is an {@link AppendRequest}. */
     void append(Request request) throws IOException {
-        answer(request, true);
+        respond(request, true);
     }
 
-    private void answer(Request request, boolean isAppend) throws IOException {
+    private void respond(Request request, boolean isAppend) throws IOException {
         Bytes key = IdempotencyKeyHeader.key(request.exchange());
         long announced = request.exchange().requestBytes();
         int bodyBytesMax = isAppend ? AppendRequest.jsonBytesMax(valueBytesMax) : valueBytesMax;
@@ -174,7 +174,9 @@ final class SubmitHandlers {
 
     private ProblemException refused(RefusalReason reason, String detail) {
         return switch (reason) {
-            case TOO_LARGE -> tooLarge("more, with its streams and headers and the rest of its append");
+            case TOO_LARGE -> new ProblemException(HttpURLConnection.HTTP_ENTITY_TOO_LARGE, ProblemType.TOO_LARGE,
+                    "The write is larger than " + valueBytesMax + " bytes (paxos.limits.value-bytes-max). All its"
+                            + " values, stream names and headers count.");
             case OVERLOADED -> overloaded("The proposers had no room until the deadline.");
             case QUEUE_FULL -> overloaded("Too many values wait at this client.");
             case NO_LEADER -> notSubmitted(reason.name(), "No proposer led until the deadline.");

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes calls of the table to one service, by whatever carries them. {@code toString} names the service for people. An
- * {@link IOException} says that there is no whole answer. Thread-safe.
+ * {@link IOException} says that there is no whole response. Thread-safe.
  */
 public interface Endpoint {
 
@@ -31,18 +31,18 @@ public interface Endpoint {
         }
     }
 
-    /** @param headers gives a header by its name, or an empty text if the answer has none */
+    /** @param headers gives a header by its name, or an empty text if the response has none */
     @SuppressWarnings("ArrayRecordComponent") // nobody else has the array
     record Reply(int status, UnaryOperator<String> headers, byte[] body) {}
 
-    /** A request that was sent. One thread at a time waits for its answer, and any thread may close it. */
+    /** A request that was sent. One thread at a time waits for its response, and any thread may close it. */
     interface Pending extends AutoCloseable {
 
         /** Waits once, for at most so many nanoseconds. Returns true if {@link #answer} will not wait. */
         boolean await(long nanos) throws InterruptedException;
 
-        /** @param wait the longest wait for more of the answer */
-        ServiceCalls.Answer answer(Duration wait) throws IOException;
+        /** @param wait the longest wait for more of the response */
+        ServiceCalls.Response answer(Duration wait) throws IOException;
 
         /** Gives the request up, unless a thread is in {@link #answer}. */
         @Override
@@ -50,21 +50,21 @@ public interface Endpoint {
     }
 
     /** As {@link ServiceCalls#call}. */
-    ServiceCalls.Answer call(String path, @Nullable String json, Duration wait) throws IOException;
+    ServiceCalls.Response call(String path, @Nullable String json, Duration wait) throws IOException;
 
     /** Sends a GET without waiting, if a lasting connection to a sound service is open. Returns null otherwise. */
     default @Nullable Pending begin(String path) {
         return null;
     }
 
-    /** Makes any request, and waits at most so long for the answer. */
+    /** Makes any request, and waits at most so long for the response. */
     Reply send(String method, String path, Map<String, String> headers, Body body, Duration wait)
             throws IOException, InterruptedException;
 
     /**
-     * Makes a GET, and writes the body of an answer with status 200 to a stream.
+     * Makes a GET, and writes the body of a response with status 200 to a stream.
      *
-     * @param wait the longest wait for more of the answer
+     * @param wait the longest wait for more of the response
      */
     Reply download(String path, OutputStream into, Duration wait) throws IOException;
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record HttpEndpoint(ServiceCalls calls, PeerAddress address) implements Endpoint {
 
     @Override
-    public ServiceCalls.Answer call(String path, @Nullable String json, Duration wait) throws IOException {
+    public ServiceCalls.Response call(String path, @Nullable String json, Duration wait) throws IOException {
         return calls.call(address, path, json, wait);
     }
 
@@ -29,14 +29,15 @@ public record HttpEndpoint(ServiceCalls calls, PeerAddress address) implements E
                         : HttpRequest.BodyPublishers
                                 .fromPublisher(HttpRequest.BodyPublishers.ofInputStream(body.source()), body.bytes()));
         headers.forEach(request::header);
-        HttpResponse<byte[]> answer =
+        HttpResponse<byte[]> response =
                 calls.client().send(calls.authorize(request).build(), HttpResponse.BodyHandlers.ofByteArray());
-        return new Reply(answer.statusCode(), name -> answer.headers().firstValue(name).orElse(""), answer.body());
+        return new Reply(response.statusCode(), name -> response.headers().firstValue(name).orElse(""),
+                response.body());
     }
 
     @Override
     public Reply download(String path, OutputStream into, Duration wait) throws IOException {
-        // Unlike the JDK's newer client, a connection limits each wait for more of the answer.
+        // Unlike the JDK's newer client, a connection limits each wait for more of the response.
         HttpURLConnection connection = calls.open(address, path, wait);
         int status = connection.getResponseCode();
         if (status != HttpURLConnection.HTTP_OK) {
@@ -45,7 +46,7 @@ public record HttpEndpoint(ServiceCalls calls, PeerAddress address) implements E
         }
         try (InputStream body = connection.getInputStream()) {
             if (body.transferTo(into) < connection.getContentLengthLong()) {
-                throw new IOException(address + " has sent only a part of its answer");
+                throw new IOException(address + " has sent only a part of its response");
             }
         }
         return new Reply(status, name -> Objects.requireNonNullElse(connection.getHeaderField(name), ""), new byte[0]);

@@ -41,33 +41,33 @@ public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
     @Override
     public AppendFindings check(LogId log, AtomicAppend append)
             throws IOException, InterruptedException, ImpossibleException {
-        Endpoint.Reply answer = learner.send("POST", PATH + "?log=" + log,
+        Endpoint.Reply response = learner.send("POST", PATH + "?log=" + log,
                 Map.of("Content-Type", "application/octet-stream"), Endpoint.Body.of(append.toBytes().toByteArray()),
                 CHECK_MAX);
-        if (answer.status() == HttpURLConnection.HTTP_CONFLICT) {
+        if (response.status() == HttpURLConnection.HTTP_CONFLICT) {
             throw new ImpossibleException(AppendOutcome.Obstacle.OTHER_LOG,
-                    refusal(answer.status(), answer.body()));
+                    refusal(response.status(), response.body()));
         }
-        if (answer.status() == BEYOND_THE_END) {
+        if (response.status() == BEYOND_THE_END) {
             throw new ImpossibleException(AppendOutcome.Obstacle.BEYOND_THE_END,
-                    Objects.requireNonNullElse(ProblemDetails.parse(answer.body()).detail(),
+                    Objects.requireNonNullElse(ProblemDetails.parse(response.body()).detail(),
                             "a position lies beyond the end of the log"));
         }
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(refusal(answer.status(), answer.body()));
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw new IOException(refusal(response.status(), response.body()));
         }
-        return AppendFindings.read(answer.body());
+        return AppendFindings.read(response.body());
     }
 
     @Override
     public EnvelopePage envelopes(LogId log, long first) throws IOException {
-        ServiceCalls.Answer answer =
+        ServiceCalls.Response response =
                 learner.call(ENVELOPES_PATH + "?log=" + log + "&from=" + first, null, ENVELOPES_MAX);
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(refusal(answer.status(), answer.body()));
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw new IOException(refusal(response.status(), response.body()));
         }
         try {
-            return EnvelopePage.read(answer.body());
+            return EnvelopePage.read(response.body());
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -75,17 +75,17 @@ public record HttpStreamCalls(Endpoint learner) implements StreamCalls {
 
     @Override
     public KeyFindings findKeys(List<Digest> keys) throws IOException, InterruptedException {
-        Endpoint.Reply answer = learner.send("POST", KEYS_PATH, Map.of("Content-Type", "application/octet-stream"),
+        Endpoint.Reply response = learner.send("POST", KEYS_PATH, Map.of("Content-Type", "application/octet-stream"),
                 Endpoint.Body.of(KeyFindings.question(keys)), KEYS_MAX);
-        if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED
-                || answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
-            throw new DeniedException(refusal(answer.status(), answer.body()));
+        if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                || response.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+            throw new DeniedException(refusal(response.status(), response.body()));
         }
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(refusal(answer.status(), answer.body()));
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw new IOException(refusal(response.status(), response.body()));
         }
         try {
-            return KeyFindings.read(answer.body());
+            return KeyFindings.read(response.body());
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

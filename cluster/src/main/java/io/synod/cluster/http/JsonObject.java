@@ -35,7 +35,7 @@ public final class JsonObject {
     private JsonObject() {}
 
     /**
-     * Reads the body of an answer.
+     * Reads the body of a response.
      *
      * @throws IOException unless the body is one whole JSON object. The message does not quote the body
      */
@@ -48,9 +48,9 @@ public final class JsonObject {
                 }
             }
         } catch (JacksonException e) {
-            throw new IOException("its answer is cut short, or is not JSON", e);
+            throw new IOException("its response is cut short, or is not JSON", e);
         }
-        throw new IOException("its answer is not a JSON object");
+        throw new IOException("its response is not a JSON object");
     }
 
     private static JsonObject readObject(JsonParser parser) {
@@ -139,6 +139,6 @@ public final class JsonObject {
     }
 
     private static IOException lacks(String name) {
-        return new IOException("its answer has no valid \"" + name + "\"");
+        return new IOException("its response has no valid \"" + name + "\"");
     }
 }

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a service says when it refuses a call (RFC 9457).
  *
- * @param type the URI by which programs recognise the problem; null if the answer has none
- * @param detail the explanation for people; null if the answer has none
+ * @param type the URI by which programs recognise the problem; null if the response has none
+ * @param detail the explanation for people; null if the response has none
  */
 public record ProblemDetails(@Nullable String type, @Nullable String detail) {
 

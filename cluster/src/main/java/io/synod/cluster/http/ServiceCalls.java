@@ -48,7 +48,7 @@ public final class ServiceCalls {
      * @param status the HTTP status
      * @param body empty if there is none
      */
-    public record Answer(int status, byte[] body) {}
+    public record Response(int status, byte[] body) {}
 
     /** Carries calls in place of the sockets of the operating system. */
     @FunctionalInterface
@@ -261,18 +261,18 @@ public final class ServiceCalls {
      *
      * @param reader is given the body if the status is 200
      * @param wait the read timeout
-     * @return the answer, which has a body only if the reader did not get it
+     * @return the response, which has a body only if the reader did not get it
      * @throws IOException if there is no response, or if the response ends early
      */
-    public Answer download(PeerAddress service, String path, BodyReader reader, Duration wait) throws IOException {
+    public Response download(PeerAddress service, String path, BodyReader reader, Duration wait) throws IOException {
         HttpURLConnection connection = open(service, path, wait);
         if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
-            return answer(connection);
+            return response(connection);
         }
         try (InputStream body = connection.getInputStream()) {
             reader.read(body);
         }
-        return new Answer(HttpURLConnection.HTTP_OK, new byte[0]);
+        return new Response(HttpURLConnection.HTTP_OK, new byte[0]);
     }
 
     /** Takes the body of a download. */
@@ -286,10 +286,10 @@ public final class ServiceCalls {
      *
      * @param service the HTTP address of the service
      * @param json the body to post; null for a GET request
-     * @param wait how long to wait for the answer
+     * @param wait how long to wait for the response
      * @throws IOException if there is no answer
      */
-    public Answer call(PeerAddress service, String path, @Nullable String json, Duration wait) throws IOException {
+    public Response call(PeerAddress service, String path, @Nullable String json, Duration wait) throws IOException {
         HttpURLConnection connection = open(service, path, wait);
         connection.setRequestProperty("Accept", ACCEPTED);
         try {
@@ -300,7 +300,7 @@ public final class ServiceCalls {
                     body.write(json.getBytes(StandardCharsets.UTF_8));
                 }
             }
-            return answer(connection);
+            return response(connection);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -309,10 +309,10 @@ public final class ServiceCalls {
     /**
      * Uploads a file to a path of a service, by a PUT request.
      *
-     * @param wait how long to wait for the answer
+     * @param wait how long to wait for the response
      * @throws IOException if there is no answer
      */
-    public Answer upload(PeerAddress service, String path, Path file, Duration wait) throws IOException {
+    public Response upload(PeerAddress service, String path, Path file, Duration wait) throws IOException {
         HttpURLConnection connection = open(service, path, wait);
         connection.setRequestMethod("PUT");
         connection.setRequestProperty("Accept", ACCEPTED);
@@ -322,13 +322,13 @@ public final class ServiceCalls {
         try (OutputStream body = connection.getOutputStream()) {
             Files.copy(file, body);
         }
-        return answer(connection);
+        return response(connection);
     }
 
-    private static Answer answer(HttpURLConnection connection) throws IOException {
+    private static Response response(HttpURLConnection connection) throws IOException {
         int status = connection.getResponseCode();
         try (InputStream body = status >= 400 ? connection.getErrorStream() : connection.getInputStream()) {
-            return new Answer(status, body == null ? new byte[0] : body.readAllBytes());
+            return new Response(status, body == null ? new byte[0] : body.readAllBytes());
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Makes HTTP calls to the services of a cluster, and reads their answers. */
+/** Makes HTTP calls to the services of a cluster, and reads their responses. */
 @NullMarked
 package io.synod.cluster.http;
 

@@ -63,7 +63,7 @@ class ServiceCallsTests {
         return new PeerAddress("127.0.0.1", server.getAddress().getPort());
     }
 
-    private static String text(ServiceCalls.Answer answer) {
+    private static String text(ServiceCalls.Response answer) {
         return answer.status() + " " + new String(answer.body(), StandardCharsets.UTF_8);
     }
 

@@ -84,7 +84,7 @@ public record EnvelopePage(LogId log, long first, List<Instance> instances) {
             }
             return new EnvelopePage(log, first, instances);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            throw new IllegalArgumentException("its answer is no page of envelopes", e);
+            throw new IllegalArgumentException("its response is no page of envelopes", e);
         }
     }
 

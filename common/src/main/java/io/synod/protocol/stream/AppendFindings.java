@@ -91,7 +91,7 @@ public record AppendFindings(LogId log, List<Finding> conditions, List<LogPositi
             consumers.forEach(unused -> fences.add(hasFences ? in.getLong() : 0));
             return new AppendFindings(log, conditions, consumers, consumerCount, fences);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("the answer about an append is not understood", e);
+            throw new IllegalArgumentException("the response about an append is not understood", e);
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A learner's answer about idempotency keys (rule U6).
+ * A learner's response about idempotency keys (rule U6).
  *
  * @param originals by the digests of their keys. Keys that the log's table is sure to know are left out
  */
@@ -19,7 +19,7 @@ public record KeyFindings(LogId log, State state, Map<Digest, KeyOriginal> origi
 
     public static final int QUESTION_KEYS_MAX = 4_096;
     public static final int QUESTION_BYTES_MAX = QUESTION_KEYS_MAX * 2 * Long.BYTES;
-    /** An answer, or the absence of a need for one, holds for so long. */
+    /** A response, or the absence of a need for one, holds for so long. */
     public static final long FRESH_NANOS = 500_000_000;
 
     private static final int DIGEST_BYTES = 2 * Long.BYTES;
@@ -79,7 +79,7 @@ public record KeyFindings(LogId log, State state, Map<Digest, KeyOriginal> origi
             }
             return read;
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
-            throw new IllegalArgumentException("the answer about keys is malformed", e);
+            throw new IllegalArgumentException("the response about keys is malformed", e);
         }
     }
 

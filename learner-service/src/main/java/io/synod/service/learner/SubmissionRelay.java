@@ -1,6 +1,5 @@
 package io.synod.service.learner;
 
-import io.synod.answer.ProblemType;
 import io.synod.boot.submit.AppendRequest;
 import io.synod.boot.submit.PostedWrite;
 import io.synod.cluster.http.ServiceCalls;
@@ -11,6 +10,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.node.sharing.Resource;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.stream.TraceContext;
+import io.synod.response.ProblemType;
 import io.synod.submission.concurrent.ByteBudget;
 import io.synod.submission.concurrent.HedgedCalls;
 import io.synod.udp.address.PeerAddress;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Answers {@link SubmitApi#VALUE} and {@link SubmitApi#APPEND} at a learner, so that an application need know only one
  * address. The relay hands the call to the first client-service of {@code paxos.learner.client-services} that
- * answers, and hands the answer back. The body is passed on as it comes, and is kept nowhere. Only the body of a
+ * answers, and hands the response back. The body is passed on as it comes, and is kept nowhere. Only the body of a
  * limited token is read and checked here first, because the client-service sees nothing but this learner's token.
  *
  * <p>A submission must not go to two services, and a service that hangs still accepts connections. So the relay finds a
@@ -99,19 +99,19 @@ final class SubmissionRelay {
     }
 
     private void handOn(Request request, URI target) throws IOException, InterruptedException {
-        HttpResponse<byte[]> answer = request.rights().isLimited() ? checkAndAsk(request, target)
+        HttpResponse<byte[]> response = request.rights().isLimited() ? checkAndAsk(request, target)
                 : ask(request, target, IdempotencyKeyHeader.of(request.exchange()), request.body());
         // The submitter cannot repair a refusal of this learner's own token.
-        if (answer.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED
-                || answer.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
-            throw notSubmitted("the client-service at " + answer.uri().getAuthority() + " answers "
-                    + answer.statusCode() + " to this learner: its token (paxos.security.http-token-file) must be one"
+        if (response.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED
+                || response.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+            throw notSubmitted("the client-service at " + response.uri().getAuthority() + " answers "
+                    + response.statusCode() + " to this learner: its token (paxos.security.http-token-file) must be one"
                     + " of the role submitter there, and not limited to prefixes");
         }
         for (String name : List.of("Content-Type", "Retry-After")) {
-            answer.headers().firstValue(name).ifPresent(value -> request.exchange().setHeader(name, value));
+            response.headers().firstValue(name).ifPresent(value -> request.exchange().setHeader(name, value));
         }
-        request.exchange().begin(answer.statusCode(), answer.body().length).write(answer.body());
+        request.exchange().begin(response.statusCode(), response.body().length).write(response.body());
     }
 
     private HttpResponse<byte[]> checkAndAsk(Request request, URI target) throws IOException, InterruptedException {
@@ -173,8 +173,8 @@ final class SubmissionRelay {
         }
         Heard last = heard;
         if (last == null || System.nanoTime() - last.nanos > FRESH_NANOS) {
-            HedgedCalls.Outcome<PeerAddress, ServiceCalls.Answer> probed = probes.<PeerAddress,
-                    ServiceCalls.Answer>first(present, one -> calls.call(one, PROBE, null, PROBE_MAX))
+            HedgedCalls.Outcome<PeerAddress, ServiceCalls.Response> probed = probes.<PeerAddress,
+                    ServiceCalls.Response>first(present, one -> calls.call(one, PROBE, null, PROBE_MAX))
                     .getLast();
             if (!(probed instanceof HedgedCalls.Answered)) {
                 return present;

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 
-import io.synod.answer.BackupFile;
-import io.synod.answer.BackupManifest;
 import io.synod.backup.FileSum;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
@@ -26,6 +24,8 @@ import io.synod.protocol.Levels;
 import io.synod.protocol.LogId;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
+import io.synod.response.BackupFile;
+import io.synod.response.BackupManifest;
 import io.synod.retention.Retention;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.CommitTag;

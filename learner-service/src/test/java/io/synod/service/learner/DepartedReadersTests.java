@@ -46,7 +46,7 @@ class DepartedReadersTests {
                     subscribers, Duration.ofMillis(200));
             MockMvc mvc = MockService.of(new Binding(ReadApi.VALUES, request -> {
                 begun.complete((MockHttpServletResponse) presentResponse());
-                reads.answer(request);
+                reads.respond(request);
             }));
             Thread.ofVirtual().start(new FutureTask<>(
                     () -> mvc.perform(get("/api/values?follow=true&" + query).accept("application/x-ndjson"))));

@@ -2,7 +2,6 @@ package io.synod.service.learner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.answer.BackupFile;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.reading.subscription.Subscribers;
@@ -10,6 +9,7 @@ import io.synod.node.schema.RecordJson;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
+import io.synod.response.BackupFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

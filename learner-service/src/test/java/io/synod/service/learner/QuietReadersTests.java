@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** The values of other streams cost a waiting reader nothing, through any door. */
+/** The values of other streams cost a waiting reader nothing, through any interface. */
 @Timeout(30)
 class QuietReadersTests {
 

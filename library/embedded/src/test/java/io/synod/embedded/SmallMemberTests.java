@@ -36,7 +36,7 @@ class SmallMemberTests {
     }
 
     @Test
-    void everyDoorGivesTheClustersBeginningOrAnError() throws Exception {
+    void everyInterfaceGivesTheClustersBeginningOrAnError() throws Exception {
         try (Members members = new Members(directory, 3)) {
             members.start(0, SmallMemberTests::small);
             members.start(1, SmallMemberTests::small);

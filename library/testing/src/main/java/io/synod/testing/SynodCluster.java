@@ -262,11 +262,11 @@ public final class SynodCluster implements AutoCloseable {
      *     unknown
      */
     public Place submit(String client, String value) {
-        HttpResponse<String> answer = post(client, "/api/values", "text/plain", value);
-        if (answer.statusCode() != CREATED) {
-            throw new IllegalStateException(client + " answers " + answer.statusCode() + " " + answer.body());
+        HttpResponse<String> response = post(client, "/api/values", "text/plain", value);
+        if (response.statusCode() != CREATED) {
+            throw new IllegalStateException(client + " answers " + response.statusCode() + " " + response.body());
         }
-        return new Place(JSON.readTree(answer.body()).path("instance").asLong(), client);
+        return new Place(JSON.readTree(response.body()).path("instance").asLong(), client);
     }
 
     /** Returns all values that a learner has delivered and kept, in order, each as {@code instance:index value}. */
@@ -299,9 +299,9 @@ public final class SynodCluster implements AutoCloseable {
      */
     public JsonNode state(String node, String role) {
         try {
-            HttpResponse<String> answer = get(node, "/actuator/paxos");
-            return answer.statusCode() == OK
-                    ? JSON.readTree(answer.body()).path("roles").path(role)
+            HttpResponse<String> response = get(node, "/actuator/paxos");
+            return response.statusCode() == OK
+                    ? JSON.readTree(response.body()).path("roles").path(role)
                     : JSON.missingNode();
         } catch (UncheckedIOException | IllegalStateException e) {
             return JSON.missingNode();

@@ -3,7 +3,6 @@ package io.synod.service.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.synod.answer.JsonDoc;
 import io.synod.embedded.internal.http.HttpPort;
 import io.synod.node.ServerNode;
 import io.synod.node.api.Api;
@@ -15,6 +14,7 @@ import io.synod.node.reading.subscription.Subscribers;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.response.JsonDoc;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
@@ -60,7 +60,7 @@ class BothServersTests {
     /** This is all that a new call needs. */
     private static final Call GREET = new Call("GET", "/api/greetings/{whom}", "greet", "Greet somebody")
             .at(RoleType.LEARNER).parameter(Parameter.text(Parameter.In.PATH, "whom", "Who is greeted."))
-            .answer(200, "The greeting", Call.Content.json(Greeting.class, null))
+            .response(200, "The greeting", Call.Content.json(Greeting.class, null))
             .handledBy(served -> request -> request
                     .json(new Greeting(request.text("whom"), served.learner().log().last())));
     private static final CallTable TABLE =

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.synod.answer.JsonDoc;
 import io.synod.connection.Channel;
 import io.synod.connection.ChannelEndedException;
 import io.synod.learner.relay.SessionReport;
@@ -18,6 +17,7 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.ObjectLayout;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.Labels;
+import io.synod.response.JsonDoc;
 import io.synod.service.replica.GuardedReplica.Answer;
 import io.synod.service.replica.GuardedReplica.Frames;
 import java.io.IOException;
@@ -118,24 +118,24 @@ class LimitedTokenTests {
     }
 
     /** Returns appends that name the foreign prefix in each place where an append has a name. */
-    private static List<String> foreignAppends(String door) {
+    private static List<String> foreignAppends(String route) {
         return List.of("{'values':[{'value':'v','streams':['both']},{'value':'v','streams':['both','secret']}]}",
                 "{'values':[{'value':'v','streams':['both']}],'if':[{'stream':'secret-new','unchangedSince':'1:0'}]}",
-                move("secret-" + door));
+                move("secret-" + route));
     }
 
-    private static List<Bytes> foreignQuestions(String door) {
+    private static List<Bytes> foreignQuestions(String route) {
         LogPosition first = LogPosition.atStartOf(1);
         return List.of(
                 AtomicAppend.of(true, List.of(), List.of(), List.of(new AtomicAppend.Condition("secret-new", first)))
                         .toBytes(),
                 AtomicAppend.of(true, List.of(),
-                        List.of(new AtomicAppend.Move("secret-" + door, LogPosition.NOWHERE, first)), List.of())
+                        List.of(new AtomicAppend.Move("secret-" + route, LogPosition.NOWHERE, first)), List.of())
                         .toBytes());
     }
 
     /** One call at one server, by plain HTTP or within a connection. */
-    private record Door(Call call, int port, boolean inConnection) {
+    private record Route(Call call, int port, boolean inConnection) {
 
         Answer send(String token, String query, String body, String... headers) throws IOException {
             String path = call.path().replace("{instance}", Long.toString(instance))
@@ -182,94 +182,95 @@ class LimitedTokenTests {
     @MethodSource("calls")
     void aTokenForAnotherPrefixGetsNothingFrom(Call call) throws Exception {
         for (int port : call.whyNotEmbedded() == null ? replica.ports() : List.of(replica.servicePort)) {
-            for (Door door : List.of(new Door(call, port, false), new Door(call, port, true))) {
-                if (door.inConnection && !call.path().matches("/(api|peer)/.*")) {
-                    assertThat(door.send(OPS, "", "").status()).as("%s", door).isEqualTo(404);
+            for (Route route : List.of(new Route(call, port, false), new Route(call, port, true))) {
+                if (route.inConnection && !call.path().matches("/(api|peer)/.*")) {
+                    assertThat(route.send(OPS, "", "").status()).as("%s", route).isEqualTo(404);
                 } else if (REFUSED.contains(call.id())) {
-                    door.refuses("", "");
+                    route.refuses("", "");
                 } else {
-                    probe(door);
+                    probe(route);
                 }
             }
         }
     }
 
-    private static void probe(Door door) throws Exception {
-        switch (door.call.id()) {
+    private static void probe(Route route) throws Exception {
+        switch (route.call.id()) {
             case "submitValue" -> {
-                door.refuses("", "plain");
-                door.refuses("?header=a:b", "v");
-                door.admitsOnlyOwner("?stream=both&stream=secret", "v");
-                door.admitsOnlyOwner("", text(ObjectLayout.head("secret", false)));
+                route.refuses("", "plain");
+                route.refuses("?header=a:b", "v");
+                route.admitsOnlyOwner("?stream=both&stream=secret", "v");
+                route.admitsOnlyOwner("", text(ObjectLayout.head("secret", false)));
             }
             case "append" -> {
-                for (String append : foreignAppends("post-" + door.inConnection)) {
-                    door.admitsOnlyOwner("", json(append));
+                for (String append : foreignAppends("post-" + route.inConnection)) {
+                    route.admitsOnlyOwner("", json(append));
                 }
             }
             case "checkAppend" -> {
                 for (Bytes question : foreignQuestions("check")) {
-                    door.admitsOnlyOwner("", text(question.toByteArray()));
+                    route.admitsOnlyOwner("", text(question.toByteArray()));
                 }
             }
-            case "submitByWebSocket" -> probeFrames(door);
-            case "connect" -> probeChannels(door);
+            case "submitByWebSocket" -> probeFrames(route);
+            case "connect" -> probeChannels(route);
             case "subscribeInConnection" -> {
-                refusesWideReads(door);
-                if (door.inConnection) {
-                    door.admitsOnlyOwner("?from=1&stream=secret", "");
-                    door.admitsOnlyOwner("?from=1&progress=true&object=secret", "");
-                    door.hides("?from=1&stream=own*");
-                    door.hides("?from=1&object=own");
+                refusesWideReads(route);
+                if (route.inConnection) {
+                    route.admitsOnlyOwner("?from=1&stream=secret", "");
+                    route.admitsOnlyOwner("?from=1&progress=true&object=secret", "");
+                    route.hides("?from=1&stream=own*");
+                    route.hides("?from=1&object=own");
                 }
             }
             case "findNewestCheckpoint" -> {
-                door.admitsOnlyOwner("?name=synod-object/secret", "");
-                door.admitsOnlyOwner("?name=secret", "");
+                route.admitsOnlyOwner("?name=synod-object/secret", "");
+                route.admitsOnlyOwner("?name=secret", "");
             }
-            case "readExtent" -> door.hides("");
+            case "readExtent" -> route.hides("");
             // A raw connection shows the operator's token in each call.
-            case "renewToken" -> assertThat(door.send(OTHER, "", "").status()).isEqualTo(door.inConnection ? 409 : 400);
-            case "subscribe" -> probeSubscription(door);
+            case "renewToken" ->
+                    assertThat(route.send(OTHER, "", "").status()).isEqualTo(route.inConnection ? 409 : 400);
+            case "subscribe" -> probeSubscription(route);
             case "readValues", "readBinaryPage", "readLocalBinaryPage" -> {
                 for (String type : List.of("*/*", "application/x-ndjson")) {
-                    refusesWideReads(door, "Accept", type);
-                    door.admitsOnlyOwner("?stream=secret*", "", "Accept", type);
-                    door.hides("?stream=own*", "Accept", type);
+                    refusesWideReads(route, "Accept", type);
+                    route.admitsOnlyOwner("?stream=secret*", "", "Accept", type);
+                    route.hides("?stream=own*", "Accept", type);
                 }
             }
             case "listStreams", "readBinaryStreams" -> {
-                door.filters("");
-                door.filters("?prefix=secret");
-                door.filters("?after=r&limit=1");
+                route.filters("");
+                route.filters("?prefix=secret");
+                route.filters("?after=r&limit=1");
             }
-            case "listConsumers", "listErasures" -> door.filters("");
+            case "listConsumers", "listErasures" -> route.filters("");
             case "listCheckpoints" -> {
-                door.filters("?all=true");
-                door.filters("?name=synod-object/secret");
-                assertThat(door.send(OTHER, "", "").body()).isEqualTo("[]");
+                route.filters("?all=true");
+                route.filters("?name=synod-object/secret");
+                assertThat(route.send(OTHER, "", "").body()).isEqualTo("[]");
             }
             case "fetchLatestCheckpoint", "fetchCheckpoint", "storeCheckpoint" -> {
-                door.refuses("", "");
-                door.refuses("?name=synod-object/absent", "");
-                door.admitsOnlyOwner("?name=synod-object/secret", "");
-                door.admitsOnlyOwner("?name=synod-skips/secret", "");
-                assertThat(door.send(OWNER, "?name=secret", "").status()).isEqualTo(403);
+                route.refuses("", "");
+                route.refuses("?name=synod-object/absent", "");
+                route.admitsOnlyOwner("?name=synod-object/secret", "");
+                route.admitsOnlyOwner("?name=synod-skips/secret", "");
+                assertThat(route.send(OWNER, "?name=secret", "").status()).isEqualTo(403);
             }
-            case "readConsumer" -> door.admitsOnlyOwner("?name=secret", "");
+            case "readConsumer" -> route.admitsOnlyOwner("?name=secret", "");
             case "claimConsumer", "renewConsumer", "releaseConsumer", "parkConsumer", "unparkConsumer", "resetConsumer",
-                    "deleteConsumer", "skipConsumer", "retryConsumer" -> probeConsumer(door);
-            case "readObjectHistory" -> door.admitsOnlyOwner("?name=secret", "");
-            case "previewErasure" -> door.admitsOnlyOwner("?stream=secret", "");
+                    "deleteConsumer", "skipConsumer", "retryConsumer" -> probeConsumer(route);
+            case "readObjectHistory" -> route.admitsOnlyOwner("?name=secret", "");
+            case "previewErasure" -> route.admitsOnlyOwner("?stream=secret", "");
             case "eraseStream" -> {
-                door.admitsOnlyOwner("", json("{'stream':'secret-erased'}"));
-                door.admitsOnlyOwner("?stream=secret-erased", "");
+                route.admitsOnlyOwner("", json("{'stream':'secret-erased'}"));
+                route.admitsOnlyOwner("?stream=secret-erased", "");
             }
-            case "readHealth" -> assertThat(door.send(OTHER, "", "").body()).contains("UP").doesNotContain("details");
+            case "readHealth" -> assertThat(route.send(OTHER, "", "").body()).contains("UP").doesNotContain("details");
             case "readPosition", "readLevel", "readLatestErasure", "readErasure", "takeTicket", "probeHealth",
                     "scrapeMetrics", "readInfo", "showConsole", "fetchConsoleFile", "showApi", "describeApi" ->
-                    door.hides("");
-            default -> fail("%s needs a probe here, or a place in REFUSED", door.call.id());
+                    route.hides("");
+            default -> fail("%s needs a probe here, or a place in REFUSED", route.call.id());
         }
     }
 
@@ -282,11 +283,11 @@ class LimitedTokenTests {
         return epoch;
     }
 
-    private static void probeConsumer(Door door) throws IOException {
-        String name = "secret-" + door.call.id() + door.port + door.inConnection;
+    private static void probeConsumer(Route route) throws IOException {
+        String name = "secret-" + route.call.id() + route.port + route.inConnection;
         String epoch = claimAndPark(name);
         String position = ",'position':'" + failing + "'";
-        door.admitsOnlyOwner("", json("{'name':'" + name + "'" + switch (door.call.id()) {
+        route.admitsOnlyOwner("", json("{'name':'" + name + "'" + switch (route.call.id()) {
             case "claimConsumer", "releaseConsumer" -> ",'owner':'o'";
             case "renewConsumer", "parkConsumer", "unparkConsumer" -> epoch + position;
             case "resetConsumer" -> ",'from':'earliest'";
@@ -295,34 +296,34 @@ class LimitedTokenTests {
         } + "}"));
     }
 
-    private static void refusesWideReads(Door door, String... headers) throws IOException {
+    private static void refusesWideReads(Route route, String... headers) throws IOException {
         for (String query : List.of("", "?stream=*", "?stream=ow*", "?stream=own&stream=secret", "?stream=own%0Asecret",
                 "?client=1/0", "?object=secret", "?stream=own&object=secret", "?stream=own&consumer=secret&epoch=1")) {
-            door.refuses(query, "", headers);
+            route.refuses(query, "", headers);
         }
     }
 
-    private static void probeSubscription(Door door) throws Exception {
-        refusesWideReads(door);
-        String ticket = replica.send(door.port, OTHER, "POST /api/tickets", "").json().path("ticket").asString();
-        assertThatThrownBy(() -> replica.open(door.port, null, "/ws/values?ticket=" + ticket, new Frames())).cause()
+    private static void probeSubscription(Route route) throws Exception {
+        refusesWideReads(route);
+        String ticket = replica.send(route.port, OTHER, "POST /api/tickets", "").json().path("ticket").asString();
+        assertThatThrownBy(() -> replica.open(route.port, null, "/ws/values?ticket=" + ticket, new Frames())).cause()
                 .isInstanceOfSatisfying(WebSocketHandshakeException.class,
                         refusal -> assertThat(refusal.getResponse().statusCode()).isEqualTo(403));
         Frames frames = new Frames();
-        WebSocket socket = replica.open(door.port, OTHER, "/ws/values?from=earliest&stream=own", frames);
+        WebSocket socket = replica.open(route.port, OTHER, "/ws/values?from=earliest&stream=own", frames);
         assertThat(frames.received.take()).contains("own").doesNotContain("secret");
         socket.abort();
     }
 
-    /** The calls within a connection are doors of their own, so only the values of sessions are left to try. */
-    private static void probeChannels(Door door) throws Exception {
+    /** The calls within a connection are routes of their own, so only the values of sessions are left to try. */
+    private static void probeChannels(Route route) throws Exception {
         assertThat(Channel.Kind.values()).as("a new kind of channel needs a probe here")
                 .containsOnly(Channel.Kind.CALL, Channel.Kind.SESSION);
-        List<Bytes> values = new ArrayList<>(foreignQuestions("session-" + door.port));
+        List<Bytes> values = new ArrayList<>(foreignQuestions("session-" + route.port));
         values.add(Bytes.wrap(ObjectLayout.head("secret", false)));
         values.add(new Labels(List.of("both", "secret"), Map.of()).attachTo(Bytes.EMPTY));
-        try (RawConnection other = new RawConnection(door.port, OTHER);
-                RawConnection owner = new RawConnection(door.port, OWNER)) {
+        try (RawConnection other = new RawConnection(route.port, OTHER);
+                RawConnection owner = new RawConnection(route.port, OWNER)) {
             for (Bytes value : values) {
                 assertThat(other.submit(value, "k")).isInstanceOf(SessionReport.Rejected.class);
                 assertThat(other.submit(value, null)).isInstanceOf(SessionReport.Rejected.class);
@@ -336,8 +337,8 @@ class LimitedTokenTests {
         }
     }
 
-    private static void probeFrames(Door door) throws Exception {
-        Class<?> taken = Objects.requireNonNull(Objects.requireNonNull(door.call.frames()).taken());
+    private static void probeFrames(Route route) throws Exception {
+        Class<?> taken = Objects.requireNonNull(Objects.requireNonNull(route.call.frames()).taken());
         assertThat(Stream.of(taken.getAnnotation(JsonDoc.class).oneOf())
                 .flatMap(frame -> Stream.of(frame.getRecordComponents())))
                 .as("a new member of a frame needs a probe here").extracting(member -> member.getName())
@@ -352,7 +353,7 @@ class LimitedTokenTests {
         texts.add("'key':'probe','append':{'values':[{'value':'v','streams':['secret']}]}");
         for (String token : List.of(OTHER, OWNER)) {
             Frames frames = new Frames();
-            WebSocket socket = replica.open(door.port, token, "/ws/submit?keys=probe", frames);
+            WebSocket socket = replica.open(route.port, token, "/ws/submit?keys=probe", frames);
             long number = 0;
             for (String members : texts) {
                 socket.sendText(json("{'number':" + number++ + "," + members + "}"), true).join();
@@ -362,7 +363,7 @@ class LimitedTokenTests {
                 socket.sendBinary(ByteBuffer.allocate(1_000).put((byte) 1).putLong(number++).putInt(value.length())
                         .put(value.toByteArray()).flip(), true).join();
                 int outcome = frames.received.take().charAt(1);
-                // This door has never promised to decide an append that comes as a raw value.
+                // This route has never promised to decide an append that comes as a raw value.
                 assertThat(outcome == 6).as("%s gets %d for %s", token, outcome, value).isEqualTo(token.equals(OTHER));
             }
             socket.abort();
@@ -398,8 +399,9 @@ class LimitedTokenTests {
                 + "}";
         AtomicAppend.Move move = new AtomicAppend.Move("secret-late", LogPosition.NOWHERE, LogPosition.atStartOf(1));
         String question = text(AtomicAppend.of(true, List.of(), List.of(move), List.of()).toBytes().toByteArray());
-        Door check = new Door(calls().stream().filter(call -> call.id().equals("checkAppend")).findAny().orElseThrow(),
-                replica.servicePort, false);
+        Route check =
+                new Route(calls().stream().filter(call -> call.id().equals("checkAppend")).findAny().orElseThrow(),
+                        replica.servicePort, false);
         for (String token : List.of("watcher", "auditor", OWNER)) {
             await().until(() -> !succeed(OWNER, "GET /api/consumers/state?name=secret-late", "").hasNonNull("owner"));
             assertThat(check.send(token, "", question).status()).isEqualTo(200);
@@ -437,7 +439,7 @@ class LimitedTokenTests {
     }
 
     @Test
-    void aKeyMeetsNoForeignKeyAndSurvivesAChangeOfTokenAndDoor() throws Exception {
+    void aKeyMeetsNoForeignKeyAndSurvivesAChangeOfTokenAndInterface() throws Exception {
         String append = "{'values':[{'value':'v','streams':['own']}]}";
         succeed(OPS, "POST /api/values?stream=secret", "first", "Idempotency-Key", "k:1");
         JsonNode value = succeed(OTHER, "POST /api/values?stream=own", "v", "Idempotency-Key", "\"k:1\"");

@@ -107,7 +107,7 @@ class ManagementTests {
     }
 
     @Test
-    void readOnlyAccessHoldsAtEveryDoor() throws Exception {
+    void readOnlyAccessHoldsAtEveryInterface() throws Exception {
         assertThat(ManagementFactory.getPlatformMBeanServer().getMBeanInfo(bean("Members")).getOperations()).hasSize(1);
         for (int port : new int[] {main, management}) {
             assertThat(send(port, "GET /actuator/members", TOKEN).statusCode()).isEqualTo(200);

@@ -2,14 +2,14 @@ package io.synod.service.replica;
 
 import static io.synod.service.replica.ApiSchemas.JSON;
 
-import io.synod.answer.Problem;
-import io.synod.answer.ProblemType;
 import io.synod.cluster.key.HttpRole;
 import io.synod.node.http.Call;
 import io.synod.node.http.CallTable;
 import io.synod.node.http.Guard;
 import io.synod.node.http.Parameter;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.Problem;
+import io.synod.response.ProblemType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +37,7 @@ final class OpenApiDocument {
             its own JSON media type unless Accept is application/json. Answers may get more members in later \
             versions. Where tokens are in force, each call takes one of the role that stands with it; without tokens \
             the header is ignored. An embedded member serves the calls of a replica, except those that have \
-            x-not-embedded. x-types lists the types that a problem may have, x-lines describes the answer to \
+            x-not-embedded. x-types lists the types that a problem may have, x-lines describes the response to \
             Accept: application/x-ndjson, and x-frames the frames of a WebSocket."},
              "tags": [
               {"name": "learner", "description": "At a learner or replica, usually port 8800 or 8500"},
@@ -187,7 +187,7 @@ final class OpenApiDocument {
 
     private Map<String, ObjectNode> responses(Call call) {
         Map<String, ObjectNode> responses = new TreeMap<>();
-        for (Call.Answer answer : call.answers()) {
+        for (Call.Response answer : call.responses()) {
             ObjectNode response = JSON.createObjectNode().put("description", answer.meaning());
             // A generated client accepts every type under "content", and whoever accepts lines gets lines.
             answer.contents().forEach(content -> response

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.acceptor.view.AcceptorView;
-import io.synod.answer.NodeDescriptor;
 import io.synod.learner.view.LearnerView;
 import io.synod.node.ServerNode;
 import io.synod.node.report.NodeReport;
@@ -12,6 +11,7 @@ import io.synod.node.status.NodeViews;
 import io.synod.node.status.StoreProbe;
 import io.synod.proposer.ProposerView;
 import io.synod.protocol.RoleType;
+import io.synod.response.NodeDescriptor;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.storage.StorageState;
 import java.io.IOException;

@@ -2,8 +2,6 @@ package io.synod.node;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.synod.acceptor.view.AcceptorView;
-import io.synod.answer.Sickness;
-import io.synod.answer.Sickness.Cause;
 import io.synod.cluster.http.JsonObject;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.health.MemberHealth;
@@ -15,6 +13,8 @@ import io.synod.proposer.ProposerView;
 import io.synod.protocol.NodeId;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.response.Sickness;
+import io.synod.response.Sickness.Cause;
 import io.synod.runtime.thread.PeriodicTask;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.udp.address.PeerAddress;

@@ -3,8 +3,6 @@ package io.synod.node;
 import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.answer.MemberInfo;
-import io.synod.answer.Members;
 import io.synod.node.acceptor.Rejoins;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
@@ -14,6 +12,8 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.message.AcceptorBeacon.Status;
+import io.synod.response.MemberInfo;
+import io.synod.response.Members;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

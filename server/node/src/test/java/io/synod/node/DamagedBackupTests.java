@@ -4,14 +4,14 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.answer.BackupFile;
-import io.synod.answer.BackupManifest;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.learner.storage.FileSearch;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.NodeType;
+import io.synod.response.BackupFile;
+import io.synod.response.BackupManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

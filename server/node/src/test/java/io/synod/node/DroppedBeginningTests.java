@@ -4,14 +4,14 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.answer.CheckpointInfo;
-import io.synod.answer.RetentionStatus;
 import io.synod.cluster.RetentionLimits;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.storage.CopyCheck;
 import io.synod.node.reading.ReadProblems;
 import io.synod.protocol.NodeType;
+import io.synod.response.CheckpointInfo;
+import io.synod.response.RetentionStatus;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -122,7 +122,7 @@ class ErasuresAndOldCopiesTests {
             assertThatThrownBy(() -> learner.log().get(1)).isInstanceOfSatisfying(RecordDamagedException.class,
                     damage -> assertThat(damage.isLost()).isFalse());
             assertThat(learner.history().returning()).startsWith("1-");
-            assertThatThrownBy(() -> learner.backups().take("copy", true)).hasMessageContaining("from a remnant");
+            assertThatThrownBy(() -> learner.backups().take("copy", true)).hasMessageContaining("had set aside");
         }
     }
 

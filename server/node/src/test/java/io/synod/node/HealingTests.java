@@ -6,7 +6,6 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.answer.ValuePage;
 import io.synod.file.StoreFiles;
 import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
@@ -20,6 +19,7 @@ import io.synod.node.reading.StreamPages;
 import io.synod.node.reading.ValuePages;
 import io.synod.protocol.InstanceRanges;
 import io.synod.read.ListRequest;
+import io.synod.response.ValuePage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

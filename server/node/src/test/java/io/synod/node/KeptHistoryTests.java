@@ -4,13 +4,13 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.answer.ProposedChange;
 import io.synod.cluster.RetentionLimits;
 import io.synod.learner.view.LearnerView;
 import io.synod.node.learner.storage.FileSearch;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.proposer.MemberCalls;
 import io.synod.protocol.NodeType;
+import io.synod.response.ProposedChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

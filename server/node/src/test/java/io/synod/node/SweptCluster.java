@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.acceptor.view.AcceptorView;
-import io.synod.answer.DeliveredValue;
 import io.synod.file.StoreFiles;
 import io.synod.learner.output.Delivered;
 import io.synod.node.learner.LearnerPart;
@@ -26,6 +25,7 @@ import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.message.AcceptorBeacon.Status;
 import io.synod.protocol.stream.KeyFindings;
 import io.synod.protocol.stream.Labels;
+import io.synod.response.DeliveredValue;
 import io.synod.submission.outcome.ValueOutcome;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

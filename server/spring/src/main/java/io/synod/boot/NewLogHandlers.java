@@ -1,7 +1,5 @@
 package io.synod.boot;
 
-import io.synod.answer.ProblemType;
-import io.synod.answer.StagedLevel;
 import io.synod.boot.config.Restart;
 import io.synod.node.api.OperatorApi;
 import io.synod.node.http.Exchange;
@@ -9,6 +7,8 @@ import io.synod.node.http.Request;
 import io.synod.node.newlog.NewLog;
 import io.synod.node.newlog.NewLogs;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
+import io.synod.response.StagedLevel;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.Locale;

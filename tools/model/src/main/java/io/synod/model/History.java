@@ -79,7 +79,7 @@ public final class History {
     /**
      * Records an attempt to write. A further attempt passes an equal write, whose turn alone may differ.
      *
-     * @param caller names the application and its door, for reports
+     * @param caller names the application and its interface, for reports
      * @throws IllegalArgumentException if a different write has one of the values
      */
     public WriteCall write(String caller, Write write) {

@@ -195,7 +195,7 @@ public final class Read {
         }
     }
 
-    /** The read has ended, and its door promises that it has returned everything that was known when it began. */
+    /** The read has ended, and its interface promises that it has returned everything that was known when it began. */
     public void endedLinearizable() {
         synchronized (clock) {
             requireBegun();

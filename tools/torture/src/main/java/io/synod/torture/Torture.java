@@ -6,9 +6,9 @@ import io.synod.model.History;
 import io.synod.model.Violation;
 import io.synod.torture.client.Driver;
 import io.synod.torture.cluster.Endpoints;
-import io.synod.torture.door.Doors;
-import io.synod.torture.door.user.DoorContext;
-import io.synod.torture.door.user.Tally.Count;
+import io.synod.torture.workload.Workloads;
+import io.synod.torture.workload.user.Tally.Count;
+import io.synod.torture.workload.user.WorkloadContext;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,16 +20,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Uses a cluster through every door while a nemesis harms the cluster. When the cluster is healed, every door must work
- * again, and the whole history must keep the promises of the model.
+ * Uses a cluster through every interface while a nemesis harms the cluster. When the cluster is healed, every workload
+ * must work again, and the whole history must keep the promises of the model.
  */
 final class Torture {
 
     private static final long POLL_MILLIS = 100;
     private static final long PROGRESS_MILLIS = 10_000;
-    /** The doors wait while the history is judged, so a judgement is followed by a pause this many times as long. */
+    /**
+     * The workloads wait while the history is judged, so a judgement is followed by a pause this many times as long.
+     */
     private static final long PAUSES_A_JUDGEMENT = 100;
-    /** Several tortures may share a small machine, and a door may first have to sit out a few timeouts. */
+    /** Several tortures may share a small machine, and a workload may first have to sit out a few timeouts. */
     private static final Duration WAIT_MAX = Duration.ofMinutes(4);
     private static final int UNREAD_SHOWN_MAX = 5;
 
@@ -60,31 +62,32 @@ final class Torture {
 
     /** Runs until the nemesis is done or something is wrong, and adds to the findings. */
     void run(Nemesis nemesis, List<Driver> drivers) throws InterruptedException {
-        try (Doors doors = new Doors(new DoorContext(endpoints, history, new Referee(nemesis), deliveries))) {
+        try (Workloads workloads =
+                new Workloads(new WorkloadContext(endpoints, history, new Referee(nemesis), deliveries))) {
             try {
-                doors.open(drivers);
-                await(doors::idle, "before the first fault, these doors get nothing done");
+                workloads.open(drivers);
+                await(workloads::idle, "before the first fault, these workloads get nothing done");
                 if (findings.isEmpty()) {
-                    line("every door works");
+                    line("every workload works");
                     beganNanos = System.nanoTime();
                     nemesis.start(this::line);
-                    watch(doors, nemesis);
-                    finish(doors, nemesis);
+                    watch(workloads, nemesis);
+                    finish(workloads, nemesis);
                 }
             } finally {
                 isOver = true;
-                summary = summaryOf(doors);
+                summary = summaryOf(workloads);
             }
         }
     }
 
-    private void watch(Doors doors, Nemesis nemesis) throws InterruptedException {
+    private void watch(Workloads workloads, Nemesis nemesis) throws InterruptedException {
         long nextProgressMillis = PROGRESS_MILLIS;
         while (!nemesis.isOver()) {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             if (elapsedMillis() >= nextProgressMillis) {
                 nextProgressMillis += PROGRESS_MILLIS;
-                progress(doors);
+                progress(workloads);
             }
             if (elapsedMillis() >= nextJudgementMillis && findings.isEmpty()) {
                 long beganMillis = elapsedMillis();
@@ -95,15 +98,15 @@ final class Torture {
         }
     }
 
-    private void finish(Doors doors, Nemesis nemesis) throws InterruptedException {
-        doors.forgetWork();
-        await(doors::idle, "in the healed cluster, these doors get nothing done");
+    private void finish(Workloads workloads, Nemesis nemesis) throws InterruptedException {
+        workloads.forgetWork();
+        await(workloads::idle, "in the healed cluster, these workloads get nothing done");
         if (findings.isEmpty()) {
-            line("every door works again");
+            line("every workload works again");
         }
-        runAlone(doors, doors::readAgain, "not all learners can be read again");
-        runAlone(doors, doors::eraseAll, "the last erasure does not come to its end");
-        runAlone(doors, doors::readAgain, "not all learners can be read after the last erasure");
+        runAlone(workloads, workloads::readAgain, "not all learners can be read again");
+        runAlone(workloads, workloads::eraseAll, "the last erasure does not come to its end");
+        runAlone(workloads, workloads::readAgain, "not all learners can be read after the last erasure");
         if (findings.isEmpty() && nemesis.isRecovering()) {
             findings.liveness("a recovery has not ended, so the history cannot be judged");
         }
@@ -114,13 +117,13 @@ final class Torture {
         }
     }
 
-    /** Ends the open doors, opens another, and waits until it has done its job. */
-    private void runAlone(Doors doors, Runnable opening, String otherwise) throws InterruptedException {
-        doors.end();
-        await(doors::running, "the calls of these doors get no outcome");
+    /** Ends the open workloads, opens another, and waits until it has done its job. */
+    private void runAlone(Workloads workloads, Runnable opening, String otherwise) throws InterruptedException {
+        workloads.end();
+        await(workloads::running, "the calls of these workloads get no outcome");
         if (findings.isEmpty()) {
             opening.run();
-            await(doors::idle, otherwise);
+            await(workloads::idle, otherwise);
         }
     }
 
@@ -147,29 +150,30 @@ final class Torture {
         return 2 * Math.max(0, nemesis.logs() - 1) + recovering;
     }
 
-    /** Waits until no door is late, or something is wrong. */
+    /** Waits until no workload is late, or something is wrong. */
     private void await(Supplier<List<String>> late, String otherwise) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + WAIT_MAX.toNanos();
-        for (List<String> doors = late.get(); findings.isEmpty() && !doors.isEmpty(); doors = late.get()) {
+        for (List<String> workloads = late.get(); findings.isEmpty() && !workloads.isEmpty(); workloads = late.get()) {
             if (System.nanoTime() - deadlineNanos > 0) {
-                findings.liveness(otherwise + ": " + String.join("; ", doors));
+                findings.liveness(otherwise + ": " + String.join("; ", workloads));
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }
 
-    private void progress(Doors doors) {
+    private void progress(Workloads workloads) {
         line("%d acknowledged, %d refused, %d unknown, %d open; delivered %s; longest pause %.1f s".formatted(
-                doors.count(Count.ACKNOWLEDGED), refused(doors), doors.count(Count.UNKNOWN), doors.count(Count.OPEN),
-                doors.delivered().stream().map(String::valueOf).collect(Collectors.joining(" / ")),
+                workloads.count(Count.ACKNOWLEDGED), refused(workloads), workloads.count(Count.UNKNOWN),
+                workloads.count(Count.OPEN),
+                workloads.delivered().stream().map(String::valueOf).collect(Collectors.joining(" / ")),
                 deliveries.takeLongestNanos() / 1e9));
         if (soak != null) {
-            soak.add(elapsedMillis() / 1e3, doors.count(Count.ACKNOWLEDGED), deliveries.takeLatency());
+            soak.add(elapsedMillis() / 1e3, workloads.count(Count.ACKNOWLEDGED), deliveries.takeLatency());
         }
     }
 
-    private static long refused(Doors doors) {
-        return doors.count(Count.REFUSED) + doors.count(Count.CONFLICTED);
+    private static long refused(Workloads workloads) {
+        return workloads.count(Count.REFUSED) + workloads.count(Count.CONFLICTED);
     }
 
     private long elapsedMillis() {
@@ -181,27 +185,27 @@ final class Torture {
         out.flush();
     }
 
-    /** Returns what the doors have done in the run, a line each. */
+    /** Returns what the workloads have done in the run, a line each. */
     List<String> summary() {
         return summary;
     }
 
-    private List<String> summaryOf(Doors doors) {
+    private List<String> summaryOf(Workloads workloads) {
         List<String> lines = new ArrayList<>(List.of(
-                String.format(Locale.ROOT, "values     %,10d    acknowledged", doors.count(Count.ACKNOWLEDGED)),
-                String.format(Locale.ROOT, "           %,10d    refused", refused(doors)),
-                String.format(Locale.ROOT, "           %,10d    unknown", doors.count(Count.UNKNOWN)),
+                String.format(Locale.ROOT, "values     %,10d    acknowledged", workloads.count(Count.ACKNOWLEDGED)),
+                String.format(Locale.ROOT, "           %,10d    refused", refused(workloads)),
+                String.format(Locale.ROOT, "           %,10d    unknown", workloads.count(Count.UNKNOWN)),
                 String.format(Locale.ROOT, "delivered  %,10d    each once, at the same place at every learner",
                         entries),
                 String.format(Locale.ROOT, "lock       %,10d    holders, one at a time, with rising fencing numbers",
-                        doors.count(Count.HOLDERS)),
-                String.format(Locale.ROOT, "erasures   %,10d    acknowledged", doors.count(Count.ERASURES))));
-        lines.addAll(doors.summary());
+                        workloads.count(Count.HOLDERS)),
+                String.format(Locale.ROOT, "erasures   %,10d    acknowledged", workloads.count(Count.ERASURES))));
+        lines.addAll(workloads.summary());
         return lines;
     }
 
-    /** Passes on what the doors find, except for the failures that their closing causes. */
-    private final class Referee implements DoorContext.Referee {
+    /** Passes on what the workloads find, except for the failures that their closing causes. */
+    private final class Referee implements WorkloadContext.Referee {
 
         private final Nemesis nemesis;
 

@@ -1,12 +1,13 @@
 package io.synod.service.client.socket;
 
-import io.synod.answer.ProblemType;
 import io.synod.boot.submit.AppendRequest;
 import io.synod.boot.submit.JsonTrees;
 import io.synod.node.api.JsonSchemas;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.schema.JsonErrors;
 import io.synod.node.schema.RecordJson;
 import io.synod.protocol.Bytes;
+import io.synod.response.ProblemType;
 import jakarta.websocket.RemoteEndpoint;
 import java.io.IOException;
 import java.nio.charset.CharsetEncoder;
@@ -33,8 +34,8 @@ import tools.jackson.databind.node.ObjectNode;
 final class JsonSubmitFormat implements SubmitFormat {
 
     private static final String FORM = "a frame is {\"number\":1,\"values\":[\"a\",\"b\"]}";
-    private static final String TOO_LARGE = "The value, with its streams and headers and the rest of its append, has"
-            + " more bytes than paxos.limits.value-bytes-max allows.";
+    private static final String TOO_LARGE = "The write is larger than paxos.limits.value-bytes-max allows. All its"
+            + " values, stream names and headers count.";
 
     /** Reads a frame. */
     static SubmitFrame read(String frame) throws BadFrameException {
@@ -80,7 +81,7 @@ final class JsonSubmitFormat implements SubmitFormat {
         } catch (IllegalArgumentException e) {
             throw new BadFrameException(String.valueOf(e.getMessage()));
         } catch (JacksonException e) {
-            throw new BadFrameException("no JSON: " + e.getOriginalMessage());
+            throw new BadFrameException("the frame cannot be read as JSON: " + JsonErrors.causeOf(e));
         }
     }
 

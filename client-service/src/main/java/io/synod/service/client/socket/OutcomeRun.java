@@ -1,9 +1,9 @@
 package io.synod.service.client.socket;
 
-import io.synod.answer.ProblemType;
 import io.synod.boot.submit.AppendProblems;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogId;
+import io.synod.response.ProblemType;
 import io.synod.submission.outcome.AppendOutcome;
 import io.synod.submission.outcome.ValueOutcome;
 import java.util.Locale;

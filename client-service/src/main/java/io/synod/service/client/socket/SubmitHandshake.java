@@ -1,9 +1,9 @@
 package io.synod.service.client.socket;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.sharing.Resource;
+import io.synod.response.ProblemType;
 import java.util.Map;
 
 /**

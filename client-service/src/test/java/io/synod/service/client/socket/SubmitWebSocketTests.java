@@ -229,14 +229,16 @@ class SubmitWebSocketTests {
         assertThat(all.values()).isEqualTo(bytes("a", "x".repeat(65_537), "b"));
         all.outcomes().accept(1, 1, new ValueOutcome.Refused(RefusalReason.TOO_LARGE));
         assertThat(received.next()).isEqualTo("{\"outcomes\":[{\"number\":2,\"count\":1,\"problem\":\"too-large\","
-                + "\"detail\":\"The value, with its streams and headers and the rest of its append, has more bytes than"
-                + " paxos.limits.value-bytes-max allows.\"}]}");
+                + "\"detail\":\"The write is larger than paxos.limits.value-bytes-max allows. All its values, stream"
+                + " names and headers count.\"}]}");
         socket.abort();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-            "{\"number\":1,\"values\":[\"a\"|1007|no JSON",
+            "{\"number\":1,\"values\":[\"a\"|1007|the frame cannot be read as JSON: it is cut off",
+            "{\"number\":NaN}|1007|it has a syntax error or invalid UTF-8 near line 1, column 1",
+            "{\"number\":99999999999999999999}|1007|a number is out of range",
             "{\"number\":1,\"values\":[1]}|1007|value 0 of the frame is no string",
             "{\"number\":-1,\"values\":[]}|1007|the number must be 0 or more",
             "{\"value\":\"a\"}|1007|is not understood",

@@ -26,7 +26,7 @@ public record ClusterHandler(ClusterView view, String name, Supplier<Membership>
     public record Abilities(boolean canTrim, IntSupplier clientServices, int subscribersMax) {}
 
     @Override
-    public void answer(Request request) throws IOException, InterruptedException {
+    public void respond(Request request) throws IOException, InterruptedException {
         Membership present = membership.get();
         ClusterView.Look look = view.look();
         Verdict verdict = look.verdict();

@@ -1,11 +1,11 @@
 package io.synod.internal.read;
 
-import io.synod.answer.ProblemType;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.LearnerCalls;
 import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
+import io.synod.response.ProblemType;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;

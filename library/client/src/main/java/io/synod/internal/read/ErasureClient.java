@@ -1,7 +1,5 @@
 package io.synod.internal.read;
 
-import io.synod.answer.ErasureList;
-import io.synod.answer.ProblemType;
 import io.synod.connection.ChannelEndedException;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.ErasureState;
@@ -16,6 +14,8 @@ import io.synod.read.LogEnd;
 import io.synod.read.PageRequest;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
+import io.synod.response.ErasureList;
+import io.synod.response.ProblemType;
 import io.synod.submission.concurrent.HedgedCalls;
 import io.synod.submission.concurrent.HostPolicy;
 import java.io.IOException;

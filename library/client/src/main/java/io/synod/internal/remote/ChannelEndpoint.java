@@ -39,7 +39,7 @@ public final class ChannelEndpoint implements Endpoint {
     private static final String DAMAGED = "urn:synod:problem:damaged";
     private static final CallHead POSITION = new CallHead("GET /api/position", 0, Map.of());
 
-    /** An answer whose head has come. Its channel must be closed. */
+    /** A response whose head has come. Its channel must be closed. */
     record Begun(LearnerSocket socket, Channel channel, int status, CallHead head, long waitNanos)
             implements AutoCloseable {
 
@@ -66,11 +66,11 @@ public final class ChannelEndpoint implements Endpoint {
     }
 
     @Override
-    public ServiceCalls.Answer call(String path, @Nullable String json, Duration wait) throws IOException {
+    public ServiceCalls.Response call(String path, @Nullable String json, Duration wait) throws IOException {
         // A call with JSON changes something, so its caller decides whether it is made again.
         Reply reply = json == null ? uninterrupted(new CallHead("GET " + path, 0, Map.of()), Body.NONE, null, wait)
                 : post(path, Body.of(json.getBytes(StandardCharsets.UTF_8)), wait);
-        return new ServiceCalls.Answer(reply.status(), reply.body());
+        return new ServiceCalls.Response(reply.status(), reply.body());
     }
 
     private Reply post(String path, Body json, Duration wait) throws IOException {
@@ -82,7 +82,7 @@ public final class ChannelEndpoint implements Endpoint {
     }
 
     /** Makes one attempt, whatever the connection's deadline, and leaves a learner that does not answer in time. */
-    ServiceCalls.Answer callOnce(String path, @Nullable String json, Duration wait)
+    ServiceCalls.Response callOnce(String path, @Nullable String json, Duration wait)
             throws IOException, InterruptedException {
         Body body = json == null ? Body.NONE : Body.of(json.getBytes(StandardCharsets.UTF_8));
         CallHead head = json == null ? new CallHead("GET " + path, 0, Map.of()) : headOfPost(path, body);
@@ -92,7 +92,7 @@ public final class ChannelEndpoint implements Endpoint {
             if (movesOn(socket, head, reply)) {
                 throw new IOException(HttpStreamCalls.refusal(reply.status(), reply.body()));
             }
-            return new ServiceCalls.Answer(reply.status(), reply.body());
+            return new ServiceCalls.Response(reply.status(), reply.body());
         } catch (SocketTimeoutException e) {
             connection.tryAnother(socket, "it does not answer a call");
             throw e;
@@ -110,7 +110,7 @@ public final class ChannelEndpoint implements Endpoint {
             return exchange(head, body, into, wait, body.bytes() == 0 && into == null);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for an answer");
+            throw new InterruptedIOException("interrupted while waiting for a response");
         }
     }
 
@@ -156,7 +156,7 @@ public final class ChannelEndpoint implements Endpoint {
         }
     }
 
-    /** Sends a request, and waits for the head of its answer. */
+    /** Sends a request, and waits for the head of its response. */
     static Begun begin(LearnerSocket socket, CallHead request, Body body, long waitNanos)
             throws IOException, InterruptedException {
         Channel channel = socket.open(Channel.Kind.CALL, request.toMessage());

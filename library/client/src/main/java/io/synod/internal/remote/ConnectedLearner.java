@@ -75,7 +75,7 @@ public final class ConnectedLearner extends CalledLearner {
     }
 
     @Override
-    protected ServiceCalls.Answer callOnce(String path, @Nullable String json, Duration wait)
+    protected ServiceCalls.Response callOnce(String path, @Nullable String json, Duration wait)
             throws IOException, InterruptedException {
         return calls.callOnce(path, json, wait);
     }

@@ -1,9 +1,9 @@
 package io.synod.internal.remote;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.http.ProblemDetails;
 import io.synod.connection.Multiplexer;
 import io.synod.internal.read.learner.LearnerException;
+import io.synod.response.ProblemType;
 import io.synod.udp.address.PeerAddress;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,9 @@ final class HandshakeFailures {
 
     private HandshakeFailures() {}
 
-    /** Only Synod's own answer keeps its status, so that a proxy's 401 or 403 is an outage and not a refused token. */
+    /**
+     * Only Synod's own response keeps its status, so that a proxy's 401 or 403 is an outage and not a refused token.
+     */
     static LearnerException explain(PeerAddress host, LearnerException end) {
         if (end.code() == LearnerException.BROKEN) {
             return !end.reason().contains("PKIX path building failed") ? end
@@ -45,7 +47,7 @@ final class HandshakeFailures {
         if (end.code() == HttpURLConnection.HTTP_BAD_REQUEST && text.matches("(?s).*(TLS|HTTPS).*")) {
             return "it uses TLS, so the connection string must begin with synods://";
         }
-        return "the answer is not Synod's; a proxy on the way may "
+        return "the response is not Synod's; a proxy on the way may "
                 + (end.code() >= HttpURLConnection.HTTP_BAD_GATEWAY ? "reach no learner"
                         : "refuse this caller, or WebSockets");
     }

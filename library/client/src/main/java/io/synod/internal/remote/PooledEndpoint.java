@@ -79,7 +79,7 @@ public final class PooledEndpoint implements Endpoint {
     }
 
     @Override
-    public ServiceCalls.Answer call(String path, @Nullable String json, Duration wait) throws IOException {
+    public ServiceCalls.Response call(String path, @Nullable String json, Duration wait) throws IOException {
         LearnerSocket open = json == null ? socketFor(path) : null;
         return open == null ? http.call(path, json, wait) : new PooledRequest(open, http, path).answer(wait);
     }

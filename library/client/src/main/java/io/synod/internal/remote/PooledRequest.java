@@ -57,33 +57,33 @@ final class PooledRequest implements Endpoint.Pending {
     }
 
     @Override
-    public ServiceCalls.Answer answer(Duration wait) throws IOException {
+    public ServiceCalls.Response answer(Duration wait) throws IOException {
         isAwaited = true;
         try {
-            ServiceCalls.Answer answer = readRest(wait.toNanos());
+            ServiceCalls.Response response = readRest(wait.toNanos());
             channel.closeLazily();
-            if (!refusesToken(answer.status())) {
-                return answer;
+            if (!refusesToken(response.status())) {
+                return response;
             }
         } catch (ChannelEndedException ignored) {
-            // HTTP may still get an answer, and otherwise says why there is none.
+            // HTTP may still get a response, and otherwise says why there is none.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for an answer");
+            throw new InterruptedIOException("interrupted while waiting for a response");
         } finally {
             channel.close(Channel.NORMAL, "");
         }
         return http.call(path, null, wait);
     }
 
-    private ServiceCalls.Answer readRest(long waitNanos) throws IOException, InterruptedException {
+    private ServiceCalls.Response readRest(long waitNanos) throws IOException, InterruptedException {
         if (failure != null) {
             throw failure;
         }
         CallHead begun = head == null ? CallHead.take(channel, waitNanos) : head;
         ByteArrayOutputStream body = new ByteArrayOutputStream(Math.clamp(begun.bodyBytes(), 0, 2 << 20));
         new ChannelInput(channel, begun.bodyBytes(), waitNanos).transferTo(body);
-        return new ServiceCalls.Answer(Integer.parseInt(begun.line()), body.toByteArray());
+        return new ServiceCalls.Response(Integer.parseInt(begun.line()), body.toByteArray());
     }
 
     @Override

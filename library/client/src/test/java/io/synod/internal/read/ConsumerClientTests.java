@@ -3,7 +3,6 @@ package io.synod.internal.read;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.answer.ProblemType;
 import io.synod.internal.Failure;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.internal.read.learner.ConsumerView;
@@ -12,6 +11,7 @@ import io.synod.internal.read.learner.LearnerException;
 import io.synod.internal.read.learner.Learners;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.Command;
 import io.synod.MachineRig;
-import io.synod.answer.ErasureList;
 import io.synod.cluster.http.Endpoint.Body;
 import io.synod.internal.read.LocalObjectFeed;
 import io.synod.internal.read.ObjectFeed;
@@ -31,6 +30,7 @@ import io.synod.read.LogPage;
 import io.synod.read.PageRequest;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
+import io.synod.response.ErasureList;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.outcome.ValueOutcome;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.synod.embedded.internal;
 
-import io.synod.answer.ConsumerOwnership;
 import io.synod.internal.read.learner.ConsumerAction;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.ConsumerCalls;
@@ -10,6 +9,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadProblems;
 import io.synod.node.reading.StreamChecks;
 import io.synod.protocol.LogPosition;
+import io.synod.response.ConsumerOwnership;
 
 /** Makes the calls about a consumer at a learner in this process. A refusal is a {@link ProblemException}. */
 final class InProcessConsumers {

@@ -1,6 +1,5 @@
 package io.synod.embedded.internal;
 
-import io.synod.answer.ErasureList;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.http.Endpoint.Body;
 import io.synod.internal.read.learner.ConsumerAction;
@@ -34,6 +33,7 @@ import io.synod.read.LogEnd;
 import io.synod.read.LogPage;
 import io.synod.read.PageRequest;
 import io.synod.read.ReadRequest;
+import io.synod.response.ErasureList;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;

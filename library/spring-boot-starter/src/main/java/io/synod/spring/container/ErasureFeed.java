@@ -3,7 +3,7 @@ package io.synod.spring.container;
 import io.synod.Codec;
 import io.synod.Log;
 import io.synod.Position;
-import io.synod.answer.ErasureList;
+import io.synod.response.ErasureList;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.Deque;

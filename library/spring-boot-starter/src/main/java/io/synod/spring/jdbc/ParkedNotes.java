@@ -49,8 +49,8 @@ final class ParkedNotes {
                 && Positions.isBefore(value, row.next()) && !claim.isPassed(value)).toList();
         if (!lost.isEmpty() && !stampOf(row).equals(stored.get(STAMP))) {
             warnings.set("unparked", "may lack the values " + lost + ", which were parked before its last reset."
-                    + " Its position has moved since without notes of them, so they may be handled, and are not"
-                    + " parked again");
+                    + " It has gone on since then, and has no record of whether it has handled them, so they are"
+                    + " not parked again");
             return;
         }
         warnings.set("unparked", null);

@@ -4,11 +4,11 @@ import io.synod.acceptor.Acceptor;
 import io.synod.acceptor.view.AcceptorView;
 import io.synod.acceptor.view.RejoinRemedy;
 import io.synod.acceptor.view.RejoinView;
-import io.synod.answer.ProblemType;
-import io.synod.answer.RejoinStatus;
 import io.synod.node.part.NodeCore;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.message.AcceptorBeacon;
+import io.synod.response.ProblemType;
+import io.synod.response.RejoinStatus;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.synod.node.access;
 
-import io.synod.answer.ProblemType;
 import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;

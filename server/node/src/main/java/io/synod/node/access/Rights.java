@@ -1,6 +1,5 @@
 package io.synod.node.access;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.key.Grant;
 import io.synod.cluster.key.Grant.Access;
 import io.synod.cluster.key.Grant.Kind;
@@ -14,6 +13,7 @@ import io.synod.protocol.entry.QuotedKey;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.response.ProblemType;
 import io.synod.submission.EncodedAppend;
 import java.net.HttpURLConnection;
 import java.util.Base64;
@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes every check of a caller's {@link Grant}, for every door. A check refuses with a {@link ProblemException} of
- * status 403. It looks only at the request and never at the log, so a refusal does not tell whether a name exists.
+ * Makes every check of a caller's {@link Grant}, for every interface. A check refuses with a {@link ProblemException}
+ * of status 403. It looks only at the request and never at the log, so a refusal does not tell whether a name exists.
  * Immutable.
  */
 public final class Rights {
@@ -168,7 +168,7 @@ public final class Rights {
     /**
      * Returns the idempotency key that enters the log. The key of a limited token is hashed together with the names
      * that its value writes. So only a caller who may write those same names can meet that key, and the result depends
-     * on neither the token nor the door.
+     * on neither the token nor the interface.
      *
      * @param key as the caller's own entry would have it
      * @param value has passed {@link #requireValue}

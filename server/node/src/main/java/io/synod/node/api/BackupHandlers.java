@@ -1,10 +1,10 @@
 package io.synod.node.api;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.http.Call;
 import io.synod.node.http.Request;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

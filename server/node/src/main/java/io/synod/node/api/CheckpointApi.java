@@ -1,15 +1,5 @@
 package io.synod.node.api;
 
-import static io.synod.answer.ProblemType.BAD_REQUEST;
-import static io.synod.answer.ProblemType.GONE;
-import static io.synod.answer.ProblemType.NOT_DELIVERED;
-import static io.synod.answer.ProblemType.NO_CHECKPOINT;
-import static io.synod.answer.ProblemType.NO_ROOM;
-import static io.synod.answer.ProblemType.NO_STORE;
-import static io.synod.answer.ProblemType.OTHER_LOG;
-import static io.synod.answer.ProblemType.OUTDATED;
-import static io.synod.answer.ProblemType.OVERLOADED;
-import static io.synod.answer.ProblemType.PRECONDITION_FAILED;
 import static io.synod.node.http.Call.Content.bytes;
 import static io.synod.node.http.Call.Content.json;
 import static io.synod.node.http.Parameter.In.HEADER;
@@ -19,14 +9,24 @@ import static io.synod.node.http.Parameter.flag;
 import static io.synod.node.http.Parameter.number;
 import static io.synod.node.http.Parameter.text;
 import static io.synod.protocol.RoleType.LEARNER;
+import static io.synod.response.ProblemType.BAD_REQUEST;
+import static io.synod.response.ProblemType.GONE;
+import static io.synod.response.ProblemType.NOT_DELIVERED;
+import static io.synod.response.ProblemType.NO_CHECKPOINT;
+import static io.synod.response.ProblemType.NO_ROOM;
+import static io.synod.response.ProblemType.NO_STORE;
+import static io.synod.response.ProblemType.OTHER_LOG;
+import static io.synod.response.ProblemType.OUTDATED;
+import static io.synod.response.ProblemType.OVERLOADED;
+import static io.synod.response.ProblemType.PRECONDITION_FAILED;
 
-import io.synod.answer.CheckpointInfo;
-import io.synod.answer.JsonDoc;
 import io.synod.cluster.key.Grant.Access;
 import io.synod.node.http.Call;
 import io.synod.node.http.Parameter;
 import io.synod.node.http.Request;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.response.CheckpointInfo;
+import io.synod.response.JsonDoc;
 import java.util.List;
 
 /** The calls that store, fetch and delete the checkpoints of applications. */
@@ -60,7 +60,7 @@ public final class CheckpointApi {
             .parameter(NAME)
             .parameter(flag(QUERY, "all", "List those of all names, and those without one.")
                     .with("default", false))
-            .answer(200, "What is known of each",
+            .response(200, "What is known of each",
                     json(CheckpointInfo[].class,
                             "[{'instance':1000,'logId':'00000000000abc12','time':'2026-01-02T03:04:05Z',"
                                     + "'bytes':4096}]"))
@@ -95,8 +95,8 @@ public final class CheckpointApi {
                     "The id of the log that the checkpoint was made from. A learner of another log"
                             + " refuses the checkpoint. Without this header any learner takes it."))
             .body(bytes("*/*"))
-            .answer(200, "Stored likewise, in place of another checkpoint at that instance", STORED)
-            .answer(201, "Stored, durably and whole; ETag names what is there now", STORED)
+            .response(200, "Stored likewise, in place of another checkpoint at that instance", STORED)
+            .response(201, "Stored, durably and whole; ETag names what is there now", STORED)
             .problem(400, "Not an instance, or a part of a checkpoint (Content-Range)",
                     "instance is 'abc'; must be a whole number from 1", BAD_REQUEST)
             .problem(409,
@@ -130,7 +130,7 @@ public final class CheckpointApi {
                     + " also delete their copies of earlier checkpoints of that name.")
             .parameter(INSTANCE)
             .parameter(NAME)
-            .answer(200, "The deletion is noted, durably", json(Deleted.class, "{'found':true}"))
+            .response(200, "The deletion is noted, durably", json(Deleted.class, "{'found':true}"))
             .problem(400, "Not an instance, or the name of a replicated object's checkpoints",
                     "instance is 'abc'; must be a whole number from 1", BAD_REQUEST)
             .problem(409, "This learner keeps nothing on disk",
@@ -139,7 +139,7 @@ public final class CheckpointApi {
 
     static final List<Call> ALL = List.of(LIST, LATEST, FETCH, STORE, DELETE);
 
-    /** The answer to a deletion. */
+    /** The response to a deletion. */
     @JsonDoc(name = "DeletedCheckpoint")
     public record Deleted(
             @JsonDoc("Whether this learner had the checkpoint; other learners delete it in any case") boolean found) {}
@@ -149,11 +149,11 @@ public final class CheckpointApi {
     private static Call download(Call call) {
         return call.at(LEARNER)
                 .parameter(NAME)
-                .answer(200,
+                .response(200,
                         "The application's bytes; the headers Synod-Instance and Synod-Log say of where, and ETag names"
                                 + " them. The log continues after that instance.",
                         bytes(Call.BYTES))
-                .answer(304, "If-None-Match names what is there")
+                .response(304, "If-None-Match names what is there")
                 .problem(409, "This learner keeps nothing on disk",
                         "this learner keeps nothing on disk (paxos.learner.storage=memory)", NO_STORE)
                 .parameter(IF_NONE_MATCH).parameter(IF_MODIFIED_SINCE).parameter(IF_UNMODIFIED_SINCE)

@@ -1,7 +1,5 @@
 package io.synod.node.api;
 
-import io.synod.answer.CheckpointInfo;
-import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.cluster.key.Grant.Access;
 import io.synod.node.access.Rights;
@@ -13,6 +11,8 @@ import io.synod.node.learner.call.CheckpointCalls;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.schema.RecordJson;
 import io.synod.node.sharing.Resource;
+import io.synod.response.CheckpointInfo;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;

@@ -1,11 +1,11 @@
 package io.synod.node.api;
 
-import io.synod.answer.HistoryCopies;
-import io.synod.answer.JsonDoc;
+import io.synod.response.HistoryCopies;
+import io.synod.response.JsonDoc;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The answer to {@link NodeApi#CLUSTER}: the cluster as a learner sees it. */
+/** The response to {@link NodeApi#CLUSTER}: the cluster as a learner sees it. */
 @JsonDoc(name = "Cluster", keywords = "'required':['verdict','members']")
 public record Cluster(
         String name,

@@ -42,7 +42,7 @@ public final class ConnectionApi {
                             served.learner().log())),
             new Call("POST", Multiplexer.RENEWAL_PATH, "renewToken", "Give a connection the token of this call")
                     .at(LEARNER).unpublished().takes(HttpRole.READER).revealsNoNames().unaudited()
-                    .answer(200, "The connection has the new token")
+                    .response(200, "The connection has the new token")
                     .handledBy(served -> ConnectionToken::renew),
             PeerApi.call("GET", "/peer/extent", "readExtent",
                     "The log's id, its first and last instance here, and the limit on values")

@@ -1,18 +1,5 @@
 package io.synod.node.api;
 
-import static io.synod.answer.ProblemType.BAD_REQUEST;
-import static io.synod.answer.ProblemType.CONFLICT;
-import static io.synod.answer.ProblemType.FENCED;
-import static io.synod.answer.ProblemType.GONE;
-import static io.synod.answer.ProblemType.NOT_DELIVERED;
-import static io.synod.answer.ProblemType.NOT_FOUND;
-import static io.synod.answer.ProblemType.NO_QUORUM;
-import static io.synod.answer.ProblemType.OTHER_LOG;
-import static io.synod.answer.ProblemType.OWNED;
-import static io.synod.answer.ProblemType.STOPPED;
-import static io.synod.answer.ProblemType.TOO_MANY_CONSUMERS;
-import static io.synod.answer.ProblemType.UNAVAILABLE;
-import static io.synod.answer.ProblemType.UNKNOWN;
 import static io.synod.node.http.Call.Content.json;
 import static io.synod.node.http.Parameter.In.BODY;
 import static io.synod.node.http.Parameter.In.QUERY;
@@ -21,8 +8,20 @@ import static io.synod.node.http.Parameter.integer;
 import static io.synod.node.http.Parameter.number;
 import static io.synod.node.http.Parameter.text;
 import static io.synod.protocol.RoleType.LEARNER;
+import static io.synod.response.ProblemType.BAD_REQUEST;
+import static io.synod.response.ProblemType.CONFLICT;
+import static io.synod.response.ProblemType.FENCED;
+import static io.synod.response.ProblemType.GONE;
+import static io.synod.response.ProblemType.NOT_DELIVERED;
+import static io.synod.response.ProblemType.NOT_FOUND;
+import static io.synod.response.ProblemType.NO_QUORUM;
+import static io.synod.response.ProblemType.OTHER_LOG;
+import static io.synod.response.ProblemType.OWNED;
+import static io.synod.response.ProblemType.STOPPED;
+import static io.synod.response.ProblemType.TOO_MANY_CONSUMERS;
+import static io.synod.response.ProblemType.UNAVAILABLE;
+import static io.synod.response.ProblemType.UNKNOWN;
 
-import io.synod.answer.ConsumerOwnership;
 import io.synod.cluster.key.Grant.Access;
 import io.synod.cluster.key.HttpRole;
 import io.synod.node.http.Call;
@@ -33,6 +32,7 @@ import io.synod.node.policy.ownership.OperatorCalls;
 import io.synod.node.policy.ownership.OwnerCalls;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.response.ConsumerOwnership;
 import java.io.IOException;
 import java.util.List;
 
@@ -164,7 +164,7 @@ final class ConsumerApi {
 
     private static Call answered(Call call) {
         return call.at(LEARNER)
-                .answer(200, "The consumer", json(ConsumerOwnership.class,
+                .response(200, "The consumer", json(ConsumerOwnership.class,
                         "{'logId':'0a0b0c0d0e0f1011','name':'billing','position':'42:8','owner':'shop-1/7f3a',"
                                 + "'leaseMillis':10000," + OF_OWNER + ",'generation':1767323045677,'parked':[]}"))
                 .problem(400, "A parameter is wrong, or not known",

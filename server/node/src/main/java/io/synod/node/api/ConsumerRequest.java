@@ -1,6 +1,5 @@
 package io.synod.node.api;
 
-import io.synod.answer.ConsumerOwnership;
 import io.synod.cluster.TimeGate;
 import io.synod.cluster.key.HttpRole;
 import io.synod.node.http.Parameter;
@@ -20,6 +19,7 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.protocol.stream.StreamLimits;
 import io.synod.read.ReadRequest;
+import io.synod.response.ConsumerOwnership;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -58,11 +58,12 @@ record ConsumerRequest(Request request, LearnerPart learner) {
         return request.text("message").isEmpty() ? null : fault();
     }
 
-    private ConsumerOwnership keepMessage(@Nullable ConsumerFault fault, ConsumerOwnership answer) throws IOException {
+    private ConsumerOwnership keepMessage(@Nullable ConsumerFault fault, ConsumerOwnership response)
+            throws IOException {
         if (fault != null) {
-            learner.calls().failureMessages().report(answer, fault, request.text("message"));
+            learner.calls().failureMessages().report(response, fault, request.text("message"));
         }
-        return answer;
+        return response;
     }
 
     /** Answers with as much of the failures as the caller may see. */

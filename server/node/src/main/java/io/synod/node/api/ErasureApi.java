@@ -1,15 +1,5 @@
 package io.synod.node.api;
 
-import static io.synod.answer.ProblemType.BAD_REQUEST;
-import static io.synod.answer.ProblemType.NOT_DELIVERED;
-import static io.synod.answer.ProblemType.NOT_FOUND;
-import static io.synod.answer.ProblemType.NO_QUORUM;
-import static io.synod.answer.ProblemType.NO_STORE;
-import static io.synod.answer.ProblemType.OTHER_LOG;
-import static io.synod.answer.ProblemType.OVERLOADED;
-import static io.synod.answer.ProblemType.STOPPED;
-import static io.synod.answer.ProblemType.UNAVAILABLE;
-import static io.synod.answer.ProblemType.UNKNOWN;
 import static io.synod.node.http.Call.Content.json;
 import static io.synod.node.http.Parameter.In.BODY;
 import static io.synod.node.http.Parameter.In.HEADER;
@@ -20,10 +10,17 @@ import static io.synod.node.http.Parameter.number;
 import static io.synod.node.http.Parameter.text;
 import static io.synod.protocol.RoleType.ACCEPTOR;
 import static io.synod.protocol.RoleType.LEARNER;
+import static io.synod.response.ProblemType.BAD_REQUEST;
+import static io.synod.response.ProblemType.NOT_DELIVERED;
+import static io.synod.response.ProblemType.NOT_FOUND;
+import static io.synod.response.ProblemType.NO_QUORUM;
+import static io.synod.response.ProblemType.NO_STORE;
+import static io.synod.response.ProblemType.OTHER_LOG;
+import static io.synod.response.ProblemType.OVERLOADED;
+import static io.synod.response.ProblemType.STOPPED;
+import static io.synod.response.ProblemType.UNAVAILABLE;
+import static io.synod.response.ProblemType.UNKNOWN;
 
-import io.synod.answer.ErasureList;
-import io.synod.answer.ErasurePreview;
-import io.synod.answer.ErasureRemains;
 import io.synod.cluster.key.Grant.Access;
 import io.synod.cluster.key.Grant.Kind;
 import io.synod.node.access.Rights;
@@ -35,6 +32,9 @@ import io.synod.node.reading.ErasureReports;
 import io.synod.node.reading.StreamErasures;
 import io.synod.node.report.Remains;
 import io.synod.node.sharing.Resource;
+import io.synod.response.ErasureList;
+import io.synod.response.ErasurePreview;
+import io.synod.response.ErasureRemains;
 import java.io.IOException;
 import java.util.List;
 
@@ -66,7 +66,7 @@ public final class ErasureApi {
             .parameter(text(BODY, "logId", "The log that the position is of; another log refuses the call"))
             .parameter(text(HEADER, Request.LOG_HEADER, "Stands for logId if the body has none."))
             .body(new Content(Call.JSON, null, "{'stream':'user-17','upTo':'52:0','logId':'0a0b0c0d0e0f1011'}"))
-            .answer(200, "The erasure is in the log",
+            .response(200, "The erasure is in the log",
                     json(StreamErasures.Made.class,
                             "{'instance':61,'logId':'0a0b0c0d0e0f1011','complete':false,"
                                     + "'missing':['acceptor 0','learner 0'],'found':true}"))
@@ -95,10 +95,10 @@ public final class ErasureApi {
             "Ask whether the last erasure is complete")
             .at(LEARNER).revealsNoNames().strict()
             .describedAs("About the last erasure that was acknowledged, and all before it. Without one,"
-                    + " the instance is 0 and the answer is complete.")
+                    + " the instance is 0 and the response is complete.")
             .curl("curl {learner}/api/erasures/latest")
             .parameter(ReadApi.LINEARIZABLE)
-            .answer(200, "How far the erasure has come", PROGRESS)
+            .response(200, "How far the erasure has come", PROGRESS)
             .problem(400, "A parameter is wrong", "linearizable is 'x'; must be true or false", BAD_REQUEST)
             .problem(503, ReadApi.NO_READ_INDEX, ReadApi.NO_QUORUM_DETAIL, NO_QUORUM, NOT_DELIVERED, STOPPED,
                     UNAVAILABLE)
@@ -115,7 +115,7 @@ public final class ErasureApi {
                     + " members again.")
             .curl("curl {learner}/api/erasures/61")
             .parameter(number(PATH, "instance", "The instance of the erasure.").with("minimum", 0).example(61))
-            .answer(200, "How far the erasure has come", PROGRESS)
+            .response(200, "How far the erasure has come", PROGRESS)
             .problem(400, "No such instance", "instance is 'x'; must be a whole number", BAD_REQUEST)
             .problem(503, HAS_STOPPED, STOPPED_DETAIL, STOPPED)
             .handledBy(served -> request -> request
@@ -135,7 +135,7 @@ public final class ErasureApi {
             .parameter(text(QUERY, "log", "The log that after is of. Another log refuses the call, unless it has taken"
                     + " that instance over; list from the beginning then."))
             .parameter(ReadApi.LINEARIZABLE)
-            .answer(200, "A page of erasures", json(ErasureList.class,
+            .response(200, "A page of erasures", json(ErasureList.class,
                     "{'logId':'0a0b0c0d0e0f1011','erasures':[{'instance':61,'stream':'user-17','before':'52:1',"
                             + "'time':'2026-01-02T03:04:05Z'}],'next':61,'more':false,'complete':true,'gaps':[],"
                             + "'inherited':0}"))
@@ -157,7 +157,7 @@ public final class ErasureApi {
             .parameter(text(QUERY, "upTo", "The position of the last value to erase; by default all values.")
                     .with("pattern", "^[0-9]+:[0-9]+$"))
             .parameter(ReadApi.LINEARIZABLE)
-            .answer(200, "What would be removed", json(ErasurePreview.class,
+            .response(200, "What would be removed", json(ErasurePreview.class,
                     "{'values':3,'otherStreams':[{'stream':'seat-7','values':1}],'complete':true}"))
             .problem(400, "The stream is no name or is a prefix, or upTo is no position",
                     "upTo is '52'; must be the position of a value", BAD_REQUEST)
@@ -171,7 +171,7 @@ public final class ErasureApi {
             .describedAs("The folders that a restore, a recovery or damage has left in the member's data directories,"
                     + " and the checkpoints of applications. Any of them may still have erased data.")
             .curl("curl {learner}/api/erasures/remains")
-            .answer(200, "What the member has", json(ErasureRemains.class,
+            .response(200, "What the member has", json(ErasureRemains.class,
                     "{'folders':['/var/lib/synod/learner/former-1'],'checkpoints':['profiles']}"))
             .handledBy(served -> request -> request.json(Remains.of(served.node())));
 

@@ -1,7 +1,5 @@
 package io.synod.node.api;
 
-import io.synod.answer.Health;
-import io.synod.answer.ProblemType;
 import io.synod.node.ServerNode;
 import io.synod.node.http.Binding;
 import io.synod.node.http.Call;
@@ -9,6 +7,8 @@ import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.report.NodeProblems;
 import io.synod.node.schema.RecordJson;
+import io.synod.response.Health;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;

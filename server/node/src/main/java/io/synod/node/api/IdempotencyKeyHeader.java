@@ -1,11 +1,11 @@
 package io.synod.node.api;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.http.Exchange;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.entry.QuotedKey;
+import io.synod.response.ProblemType;
 import java.net.HttpURLConnection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

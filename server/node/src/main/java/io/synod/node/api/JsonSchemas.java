@@ -1,11 +1,11 @@
 package io.synod.node.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import io.synod.answer.Conflict;
-import io.synod.answer.DeliveredValue;
-import io.synod.answer.JsonDoc;
-import io.synod.answer.OmitsNull;
-import io.synod.answer.Problem;
+import io.synod.response.Conflict;
+import io.synod.response.DeliveredValue;
+import io.synod.response.JsonDoc;
+import io.synod.response.OmitsNull;
+import io.synod.response.Problem;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +71,7 @@ public final class JsonSchemas {
     @JsonDoc(name = "StreamLine", value = "A line that is not empty", oneOf = {DeliveredValue.class, LastLine.class})
     public interface StreamLine {}
 
-    /** Ends the lines of an answer that breaks off. */
+    /** Ends the lines of a response that breaks off. */
     @JsonDoc("The last line of a stream that breaks off")
     public record LastLine(Problem problem) {}
 

@@ -1,6 +1,5 @@
 package io.synod.node.api;
 
-import static io.synod.answer.ProblemType.FOREIGN_ORIGIN;
 import static io.synod.node.http.Call.Content.bytes;
 import static io.synod.node.http.Call.Content.json;
 import static io.synod.node.http.Parameter.In.BODY;
@@ -10,16 +9,17 @@ import static io.synod.node.http.Parameter.text;
 import static io.synod.node.http.Parameter.texts;
 import static io.synod.protocol.RoleType.CLIENT;
 import static io.synod.protocol.RoleType.LEARNER;
+import static io.synod.response.ProblemType.FOREIGN_ORIGIN;
 
-import io.synod.answer.Health;
-import io.synod.answer.JsonDoc;
-import io.synod.answer.NodeDescriptor;
 import io.synod.cluster.key.HttpRole;
 import io.synod.node.access.Tickets;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.http.Parameter;
 import io.synod.node.schema.RecordJson;
+import io.synod.response.Health;
+import io.synod.response.JsonDoc;
+import io.synod.response.NodeDescriptor;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -43,11 +43,11 @@ public final class NodeApi {
                     + " within five seconds, from any callers. The verdict keeps its form; the other fields are for"
                     + " the console and may change.")
             .curl("curl {learner}/api/cluster")
-            .answer(200, "The cluster", json(Cluster.class, null));
+            .response(200, "The cluster", json(Cluster.class, null));
 
     public static final Call PAXOS = new Call("GET", "/actuator/paxos", "describeNode", "What a service knows")
             .curl("curl {learner}/actuator/paxos")
-            .answer(200, "Node, cluster, loop, transport, peers, and the view of each of its roles",
+            .response(200, "Node, cluster, loop, transport, peers, and the view of each of its roles",
                     json(NodeDescriptor.class, null))
             .handledBy(served -> request -> request.json(HttpURLConnection.HTTP_OK,
                     RecordJson.bytesOfView(served.report().describe())));
@@ -58,7 +58,7 @@ public final class NodeApi {
             .describedAs("It is good once, at this service, for 30 seconds. A page that has a token can instead offer"
                     + " the subprotocols synod.json.v1 and synod.bearer.TOKEN, with the token in base64url.")
             .curl("curl -X POST -H 'Authorization: Bearer TOKEN' {learner}/api/tickets")
-            .answer(201, "A ticket", json(Ticket.class, "{'ticket':'kq5xW0...','expiresInSeconds':30}"))
+            .response(201, "A ticket", json(Ticket.class, "{'ticket':'kq5xW0...','expiresInSeconds':30}"))
             .problem(403, "A page of a foreign origin",
                     "pages of https://elsewhere.example may change nothing here; paxos.learner.allowed-origins"
                             + " allows them",
@@ -72,8 +72,8 @@ public final class NodeApi {
             .describedAs("With the components loop, transport, storage and quorum. An embedded member has no"
                     + " components, and answers as it does for the group readiness.")
             .curl("curl {learner}/actuator/health")
-            .answer(200, "Up", json(Health.class, null))
-            .answer(503, "Down, or without a quorum", json(Health.class, null));
+            .response(200, "Up", json(Health.class, null))
+            .response(503, "Down, or without a quorum", json(Health.class, null));
 
     /** It is served as {@link #HEALTH} is. */
     public static final Call HEALTH_GROUP = new Call("GET", "/actuator/health/{group...}", "probeHealth",
@@ -83,23 +83,23 @@ public final class NodeApi {
             .curl("curl {learner}/actuator/health/readiness")
             .parameter(text(PATH, "group", "liveness, readiness or member; at a service also the name of a component.")
                     .example("readiness"))
-            .answer(200, "Up", json(Health.class, "{'status':'UP'}"))
-            .answer(503, "Down", json(Health.class, "{'status':'OUT_OF_SERVICE'}"));
+            .response(200, "Up", json(Health.class, "{'status':'UP'}"))
+            .response(503, "Down", json(Health.class, "{'status':'OUT_OF_SERVICE'}"));
 
     static final Call PROMETHEUS = new Call("GET", "/actuator/prometheus", "scrapeMetrics", "Metrics")
             .open()
             .notEmbedded(NO_SPRING)
             .curl("curl {learner}/actuator/prometheus")
-            .answer(200, "In the text format of Prometheus", bytes("text/plain"));
+            .response(200, "In the text format of Prometheus", bytes("text/plain"));
 
     private static final Parameter LOGGER = text(PATH, "name", "The name of a logger.").example("io.synod");
 
-    /** Spring Boot says what these answers hold. */
+    /** Spring Boot says what these responses hold. */
     private static final List<Call> OF_SPRING_BOOT = List.of(
             ofSpringBoot("/actuator/info", "readInfo", "The build, and how HTTP and datagrams are guarded").open(),
             ofSpringBoot("/actuator/integrationgraph", "readIntegrationGraph", "The flows of Spring Integration"),
             new Call("POST", "/actuator/integrationgraph", "rebuildIntegrationGraph", "Build the graph of flows anew")
-                    .notEmbedded(NO_SPRING).answer(204, "The graph is built"),
+                    .notEmbedded(NO_SPRING).response(204, "The graph is built"),
             ofSpringBoot("/actuator/metrics", "listMetrics", "The names of the metrics"),
             ofSpringBoot("/actuator/metrics/{name}", "readMetric", "One metric")
                     .parameter(text(PATH, "name", "The name of a metric.").example("paxos.loop.rounds"))
@@ -110,7 +110,7 @@ public final class NodeApi {
                     .notEmbedded(NO_SPRING).parameter(LOGGER)
                     .parameter(text(BODY, "configuredLevel", "Such as DEBUG; without it the level is inherited again"))
                     .body(new Content(Call.JSON, null, "{'configuredLevel':'DEBUG'}"))
-                    .answer(204, "The level is set until the service restarts"));
+                    .response(204, "The level is set until the service restarts"));
 
     /** A browser loads the files of a page before it can ask its user for a token. */
     private static final List<Call> PAGES = List.of(page("/", "showConsole"),
@@ -120,7 +120,7 @@ public final class NodeApi {
     static final List<Call> ALL = Stream.of(List.of(CLUSTER, PAXOS, TICKETS, HEALTH, HEALTH_GROUP, PROMETHEUS),
             OF_SPRING_BOOT, PAGES).flatMap(List::stream).toList();
 
-    /** The answer to {@code POST /api/tickets}. */
+    /** The response to {@code POST /api/tickets}. */
     @JsonDoc(name = "Ticket")
     public record Ticket(@JsonDoc("Goes into the URL of a WebSocket, as the parameter ticket") String ticket,
             int expiresInSeconds) {}
@@ -129,7 +129,7 @@ public final class NodeApi {
 
     private static Call ofSpringBoot(String path, String id, String summary) {
         return new Call("GET", path, id, summary).notEmbedded(NO_SPRING)
-                .answer(200, "As Spring Boot's actuator describes it", json(Object.class, null));
+                .response(200, "As Spring Boot's actuator describes it", json(Object.class, null));
     }
 
     private static Call page(String path, String id) {

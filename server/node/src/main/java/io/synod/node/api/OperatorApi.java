@@ -1,18 +1,5 @@
 package io.synod.node.api;
 
-import static io.synod.answer.ProblemType.BAD_REQUEST;
-import static io.synod.answer.ProblemType.CANNOT_REJOIN;
-import static io.synod.answer.ProblemType.DAMAGED;
-import static io.synod.answer.ProblemType.MAY_NOT_TRIM;
-import static io.synod.answer.ProblemType.MEMBERS_STAY;
-import static io.synod.answer.ProblemType.NOT_DELIVERED;
-import static io.synod.answer.ProblemType.NOT_FOUND;
-import static io.synod.answer.ProblemType.NOT_HANDED_OVER;
-import static io.synod.answer.ProblemType.NO_QUORUM;
-import static io.synod.answer.ProblemType.NO_STORE;
-import static io.synod.answer.ProblemType.STOPPED;
-import static io.synod.answer.ProblemType.TRIM_BLOCKED;
-import static io.synod.answer.ProblemType.UNKNOWN;
 import static io.synod.node.http.Call.Content.bytes;
 import static io.synod.node.http.Call.Content.json;
 import static io.synod.node.http.Parameter.In.BODY;
@@ -26,15 +13,28 @@ import static io.synod.node.http.Parameter.text;
 import static io.synod.protocol.RoleType.ACCEPTOR;
 import static io.synod.protocol.RoleType.LEARNER;
 import static io.synod.protocol.RoleType.PROPOSER;
+import static io.synod.response.ProblemType.BAD_REQUEST;
+import static io.synod.response.ProblemType.CANNOT_REJOIN;
+import static io.synod.response.ProblemType.DAMAGED;
+import static io.synod.response.ProblemType.MAY_NOT_TRIM;
+import static io.synod.response.ProblemType.MEMBERS_STAY;
+import static io.synod.response.ProblemType.NOT_DELIVERED;
+import static io.synod.response.ProblemType.NOT_FOUND;
+import static io.synod.response.ProblemType.NOT_HANDED_OVER;
+import static io.synod.response.ProblemType.NO_QUORUM;
+import static io.synod.response.ProblemType.NO_STORE;
+import static io.synod.response.ProblemType.STOPPED;
+import static io.synod.response.ProblemType.TRIM_BLOCKED;
+import static io.synod.response.ProblemType.UNKNOWN;
 
-import io.synod.answer.BackupManifest;
-import io.synod.answer.Members;
-import io.synod.answer.ProposedChange;
-import io.synod.answer.RejoinStatus;
-import io.synod.answer.TrimResult;
 import io.synod.node.http.Call;
 import io.synod.node.http.Call.Content;
 import io.synod.node.proposer.LeaderCalls;
+import io.synod.response.BackupManifest;
+import io.synod.response.Members;
+import io.synod.response.ProposedChange;
+import io.synod.response.RejoinStatus;
+import io.synod.response.TrimResult;
 import java.util.List;
 
 /** The calls with which operators and the command line change a cluster. */
@@ -53,7 +53,7 @@ public final class OperatorApi {
                             + " missed one for paxos.learner.exclude-after do not wait for it until it"
                             + " reports again"))
             .body(new Content(Call.JSON, null, "{'instance':42}"))
-            .answer(200, "How far each acceptor has trimmed (-1: no answer), and what each learner holds",
+            .response(200, "How far each acceptor has trimmed (-1: no answer), and what each learner holds",
                     json(TrimResult.class,
                             "{'instance':42,'acceptors':[42,42,42],'learners':[99,98],'excluded':[],'notExcluded':[]}"))
             .problem(400, "No such instance", "instance is '0'; must be a whole number from 1", BAD_REQUEST)
@@ -75,7 +75,7 @@ public final class OperatorApi {
             .at(PROPOSER)
             .describedAs("The newest membership that this proposer knows.")
             .curl("curl http://PROPOSER/actuator/members")
-            .answer(200, "The members",
+            .response(200, "The members",
                     json(Members.class,
                             "{'number':1,'level':3,'start':1,'quorums':{'acceptors':1,'phase1':1,'phase2':1},"
                                     + "'trimQuorum':1,'acceptors':[{'node':'replica-0','address':null,"
@@ -100,7 +100,7 @@ public final class OperatorApi {
             .parameter(integer(BODY, "level", "The protocol level to raise the cluster to"))
             .parameter(flag(BODY, "confirm", "Lets a learner leave with the last copy of a part of the log"))
             .body(new Content(Call.JSON, null, "{'put':'acceptor-3=10.0.0.4:7003','remove':'acceptor-1'}"))
-            .answer(200, "Proposed", json(ProposedChange.class, "{'number':2}"))
+            .response(200, "Proposed", json(ProposedChange.class, "{'number':2}"))
             .problem(400, "A node or an address cannot be read",
                     "'x' is no node; must be a role and an id, such as acceptor-3", BAD_REQUEST)
             .problem(409,
@@ -122,7 +122,7 @@ public final class OperatorApi {
             .parameter(integer(BODY, "leader", "The id of the proposer or replica that is to lead").with("minimum", 0)
                     .required())
             .body(new Content(Call.JSON, null, "{'leader':1}"))
-            .answer(200, "That proposer leads", json(LeaderCalls.Leader.class, "{'leader':1}"))
+            .response(200, "That proposer leads", json(LeaderCalls.Leader.class, "{'leader':1}"))
             .problem(400, "No such id", "leader must be the id of a proposer, a whole number from 0", BAD_REQUEST)
             .problem(409,
                     "This proposer does not lead, the protocol level is below 4, or that proposer is no member, is"
@@ -138,7 +138,7 @@ public final class OperatorApi {
             .at(ACCEPTOR)
             .describedAs("The status is REJOINING until the change of members of a rejoin is complete.")
             .curl("curl http://ACCEPTOR/actuator/rejoin")
-            .answer(200, "How the acceptor stands",
+            .response(200, "How the acceptor stands",
                     json(RejoinStatus.class,
                             "{'acceptor':1,'status':'VOTING','reason':'votes in log"
                                     + " 0a0b0c0d0e0f1011','storageId':'1:75bc93f4dfd29ce9','waitsFor':[],'missing':0,"
@@ -151,7 +151,7 @@ public final class OperatorApi {
             .describedAs("Answered at once; the acceptor votes when the leader has made its new store a member."
                     + " Nothing changes if it is rejoining already. synod rejoin uses this call.")
             .curl("curl -X POST http://ACCEPTOR/actuator/rejoin")
-            .answer(200, "It is rejoining",
+            .response(200, "It is rejoining",
                     json(RejoinStatus.class,
                             "{'acceptor':1,'status':'REJOINING','reason':'waits for the"
                                     + " leader','storageId':'1:75bc93f4dfd29ce9','waitsFor':[],'missing':0,'last':0}"))
@@ -163,7 +163,7 @@ public final class OperatorApi {
     public static final Call BACKUP = new Call("POST", "/actuator/backup", "takeBackup",
             "Take or drop a copy of a learner's data")
             .at(LEARNER).strict()
-            .describedAs("The copy is made of links while the learner goes on. Before the answer, the learner reads"
+            .describedAs("The copy is made of links while the learner goes on. Before the response, the learner reads"
                     + " the files that no earlier backup has checked."
                     + " The copy replaces a former copy of its name. Fetch its files, and then drop it. synod backup"
                     + " uses these calls.")
@@ -173,17 +173,17 @@ public final class OperatorApi {
                             + " Callers that name none share one copy, without checksums")
                     .with("pattern", "^[A-Za-z0-9-]{0,64}$"))
             .parameter(flag(BODY, "drop", "Drops the copy instead of taking one"))
-            .parameter(flag(BODY, "holes", "Accepts a copy that lacks damaged instances, which the answer names"))
+            .parameter(flag(BODY, "holes", "Accepts a copy that lacks damaged instances, which the response names"))
             .parameter(flag(BODY, "check",
                     "Takes no copy, but reads the whole store at full speed, and waits briefly for its repairs"))
             .body(new Content(Call.JSON, null, "{'copy':'nightly'}"))
-            .answer(200, "The copy is taken",
+            .response(200, "The copy is taken",
                     json(BackupManifest.class,
                             "{'cluster':'synod','learner':0,'log':'0a0b0c0d0e0f1011','first':1,'instance':42,"
                                     + "'continues':'0a0b0c0d0e0f1011:42',"
                                     + "'files':[{'path':'store/identity.properties','bytes':242,"
                                     + "'sha256':'9e92452f139f78a17713e3c714399986678322b9f0a3ede273636158b787de0a'}]}"))
-            .answer(204, "The copy is dropped, or there was none; or the store is checked")
+            .response(204, "The copy is dropped, or there was none; or the store is checked")
             .problem(400, "The name is not allowed", "copy is a name of up to 64 letters, digits and hyphens",
                     BAD_REQUEST)
             .problem(409,
@@ -201,9 +201,9 @@ public final class OperatorApi {
             .parameter(text(PATH, "path", "The path of the file as it was listed, with its slashes.")
                     .example("store/identity.properties"))
             .parameter(text(QUERY, "copy", "The name of the copy.").example("nightly"))
-            .answer(200, "The file", bytes(Call.BYTES))
+            .response(200, "The file", bytes(Call.BYTES))
             .parameter(text(HEADER, "Range", "One range of the file, such as bytes=100-, to resume a download."))
-            .answer(206, "The range of the file", bytes(Call.BYTES))
+            .response(206, "The range of the file", bytes(Call.BYTES))
             .problem(404, "There is no such copy, or it has no such file",
                     "the copy has no such file, or there is no such copy", NOT_FOUND)
             .problem(409, "The file was damaged after an earlier backup had checked it",
@@ -225,15 +225,15 @@ public final class OperatorApi {
             .parameter(text(BODY, "learner", "What the learner begins with: own, none or backup").required())
             .parameter(number(BODY, "bytes", "The size of the backup that is to come, for the first step"))
             .parameter(integer(BODY, "level", "The protocol level of the new log"))
-            .answer(200, "After the step stage: the protocol level of the backup")
-            .answer(204, "Another step is taken");
+            .response(200, "After the step stage: the protocol level of the backup")
+            .response(204, "Another step is taken");
 
     public static final Call RESTORE = new Call("PUT", "/actuator/restore", "restoreFile",
             "Take one file of a backup").unpublished().notEmbedded(CANNOT_RESTART).largeBody()
             .parameter(text(QUERY, "file", "The path of the file in the backup").required())
             .parameter(text(QUERY, "sha256", "The SHA-256 of the file, in hexadecimal digits").required())
             .body(bytes(Call.BYTES))
-            .answer(204, "The file is stored");
+            .response(204, "The file is stored");
 
     static final List<Call> ALL = List.of(TRIM, MEMBERS, CHANGE_MEMBERS, MOVE_LEADER, STANDING, REJOIN, BACKUP,
             BACKUP_FILE, CONTINUE, RESTORE);

@@ -67,7 +67,7 @@ final class PeerApi {
             call("GET", "/peer/records", "transferRecords", "The end of a range, as it is stored").sealed()
                     .parameter(number(QUERY, "first", "The first instance of the range").required())
                     .parameter(number(QUERY, "last", "The last instance of the range").required())
-                    .parameter(number(QUERY, "bytes", "At how many bytes the answer ends").required())
+                    .parameter(number(QUERY, "bytes", "At how many bytes the response ends").required())
                     .handledBy(served -> request -> server(served).records(request.number("first"),
                             request.number("last"), request.number("bytes"), request.exchange())),
             call("GET", "/peer/erasures", "transferErasures", "A part of the record of erasures").sealed()
@@ -136,7 +136,7 @@ final class PeerApi {
     private PeerApi() {}
 
     static Call call(String method, String path, String id, String summary) {
-        return new Call(method, path, id, summary).at(LEARNER).unpublished().answer(200, summary, bytes(Call.BYTES));
+        return new Call(method, path, id, summary).at(LEARNER).unpublished().response(200, summary, bytes(Call.BYTES));
     }
 
     private static Call pageCall(String path, String id, String summary) {
@@ -155,8 +155,8 @@ final class PeerApi {
                 });
     }
 
-    private static Handler held(ServedNode served, BudgetedAnswers.Maker maker) {
-        return new BudgetedAnswers(served.subscribers().budget(), Call.BYTES, maker);
+    private static Handler held(ServedNode served, BudgetedResponses.Maker maker) {
+        return new BudgetedResponses(served.subscribers().budget(), Call.BYTES, maker);
     }
 
     private static PeerServer server(ServedNode served) {

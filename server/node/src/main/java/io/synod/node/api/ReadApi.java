@@ -1,16 +1,5 @@
 package io.synod.node.api;
 
-import static io.synod.answer.ProblemType.BAD_REQUEST;
-import static io.synod.answer.ProblemType.DAMAGED;
-import static io.synod.answer.ProblemType.FENCED;
-import static io.synod.answer.ProblemType.FOREIGN_ORIGIN;
-import static io.synod.answer.ProblemType.GONE;
-import static io.synod.answer.ProblemType.NOT_DELIVERED;
-import static io.synod.answer.ProblemType.NO_QUORUM;
-import static io.synod.answer.ProblemType.OTHER_LOG;
-import static io.synod.answer.ProblemType.OVERLOADED;
-import static io.synod.answer.ProblemType.STOPPED;
-import static io.synod.answer.ProblemType.UNAVAILABLE;
 import static io.synod.node.http.Call.Content.json;
 import static io.synod.node.http.Parameter.In.QUERY;
 import static io.synod.node.http.Parameter.flag;
@@ -19,9 +8,18 @@ import static io.synod.node.http.Parameter.number;
 import static io.synod.node.http.Parameter.text;
 import static io.synod.node.http.Parameter.texts;
 import static io.synod.protocol.RoleType.LEARNER;
+import static io.synod.response.ProblemType.BAD_REQUEST;
+import static io.synod.response.ProblemType.DAMAGED;
+import static io.synod.response.ProblemType.FENCED;
+import static io.synod.response.ProblemType.FOREIGN_ORIGIN;
+import static io.synod.response.ProblemType.GONE;
+import static io.synod.response.ProblemType.NOT_DELIVERED;
+import static io.synod.response.ProblemType.NO_QUORUM;
+import static io.synod.response.ProblemType.OTHER_LOG;
+import static io.synod.response.ProblemType.OVERLOADED;
+import static io.synod.response.ProblemType.STOPPED;
+import static io.synod.response.ProblemType.UNAVAILABLE;
 
-import io.synod.answer.ConsumerList;
-import io.synod.answer.ValuePage;
 import io.synod.cluster.key.Grant.Kind;
 import io.synod.node.access.Rights;
 import io.synod.node.http.Call;
@@ -35,6 +33,8 @@ import io.synod.node.reading.StreamPages;
 import io.synod.node.reading.ValuePages;
 import io.synod.node.schema.RecordJson;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.response.ConsumerList;
+import io.synod.response.ValuePage;
 import java.io.IOException;
 import java.util.List;
 
@@ -76,7 +76,7 @@ public final class ReadApi {
             .at(LEARNER).limitedBy(request -> request.rights().requireRead(request.query()))
             .describedAs("A page of the log, or with Accept: application/x-ndjson a line for each value: a range, or"
                     + " with follow=true the log as it grows. The last line is an object with the member problem if"
-                    + " the answer breaks off. Lines have the header Synod-Complete: false if they were to begin with"
+                    + " the response breaks off. Lines have the header Synod-Complete: false if they were to begin with"
                     + " values that retention has dropped. A page and a range are linearizable by default, and lines"
                     + " with follow=true are not.")
             .curl("curl '{learner}/api/values?from=1&limit=10'",
@@ -112,7 +112,7 @@ public final class ReadApi {
             .parameter(text(QUERY, "log", "The id of the log that the position is one of; another log is refused.")
                     .example("0a0b0c0d0e0f1011"))
             .parameter(LINEARIZABLE).parameter(CONSUMER).parameter(EPOCH)
-            .answer(200, "A page, or lines",
+            .response(200, "A page, or lines",
                     json(ValuePage.class,
                             "{'logId':'0a0b0c0d0e0f1011','values':[{'instance':42,'index':7,'session':'17/2',"
                                     + "'number':5,'value':'ab','time':'2026-01-02T03:04:05.678Z',"
@@ -153,7 +153,7 @@ public final class ReadApi {
             .describedAs("Every delivered value in order: a text frame of JSON each, or with the subprotocol"
                     + " synod.binary.v1 binary batches; those of synod.binary.v2 also have times, streams and"
                     + " headers. If the read was to begin with values that retention has dropped, the handshake's"
-                    + " answer has the header Synod-Complete: false, and the first frame says so too."
+                    + " response has the header Synod-Complete: false, and the first frame says so too."
                     + " docs/build/applications.md lists the close codes.")
             .parameter(text(QUERY, "from",
                     "Where to begin: an instance (42), a position (42:7), a time of the log"
@@ -194,10 +194,10 @@ public final class ReadApi {
                     + " their own state, and misses nothing that anybody had seen before (linearizable). No entry is"
                     + " added to the log; requests that come together wait for one question to the acceptors.")
             .curl("curl {learner}/api/position")
-            .parameter(integer(QUERY, "wait", "For how many milliseconds an answer is waited for at most.")
+            .parameter(integer(QUERY, "wait", "For how many milliseconds the learner waits for a quorum at most.")
                     .with("minimum", 1).with("maximum", ReadPosition.WAIT_MILLIS_MAX)
                     .with("default", ReadPosition.WAIT_MILLIS_DEFAULT))
-            .answer(200, "The log, and the last instance that is delivered here; 0 while the log is empty",
+            .response(200, "The log, and the last instance that is delivered here; 0 while the log is empty",
                     json(ReadPosition.class, "{'log':'0a0b0c0d0e0f1011','instance':42}"))
             .problem(400, "A parameter is wrong, or not known", "wait is '0'; must be between 1 and 60000",
                     BAD_REQUEST)
@@ -223,7 +223,7 @@ public final class ReadApi {
                     .with("minimum", 1).with("maximum", StreamLimits.LISTED_MAX)
                     .with("default", StreamLimits.LISTED_DEFAULT))
             .parameter(LINEARIZABLE)
-            .answer(200, "A page of streams",
+            .response(200, "A page of streams",
                     json(StreamPages.Page.class,
                             "{'streams':[{'name':'booking-17','position':'42:7','time':'2026-01-02T03:04:05.678Z'}],"
                                     + "'next':'booking-17','logId':'0a0b0c0d0e0f1011','lastInstance':42,"
@@ -242,7 +242,7 @@ public final class ReadApi {
                     UNAVAILABLE, NO_QUORUM, NOT_DELIVERED, STOPPED)
             .handledBy(served -> {
                 StreamPages pages = new StreamPages(served.learner().log(), served.learner().index());
-                return new BudgetedAnswers(served.subscribers().budget(), Call.JSON, request -> RecordJson.bytes(
+                return new BudgetedResponses(served.subscribers().budget(), Call.JSON, request -> RecordJson.bytes(
                         pages.page(request.query(), request.rights(), served.learner().calls().readIndexes()::await)));
             });
 
@@ -252,7 +252,7 @@ public final class ReadApi {
                     + " POST /api/appends moves consumers.")
             .curl("curl {learner}/api/consumers")
             .parameter(LINEARIZABLE)
-            .answer(200, "The consumers",
+            .response(200, "The consumers",
                     json(ConsumerList.class,
                             "{'logId':'0a0b0c0d0e0f1011','consumers':[{'name':'billing','position':'42:8',"
                                     + "'movedAt':'2026-01-02T03:04:05.678Z','instancesBehind':3,'valuesBehind':17,"

@@ -7,9 +7,6 @@ import static io.synod.node.http.Parameter.text;
 import static io.synod.protocol.RoleType.ACCEPTOR;
 import static io.synod.protocol.RoleType.LEARNER;
 
-import io.synod.answer.ProblemType;
-import io.synod.answer.RepairStep;
-import io.synod.answer.ScrubBegun;
 import io.synod.health.ServiceReport;
 import io.synod.node.http.Call;
 import io.synod.node.http.Request;
@@ -17,6 +14,9 @@ import io.synod.node.learner.RepairCalls;
 import io.synod.node.learner.storage.StoreCopy;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
+import io.synod.response.ProblemType;
+import io.synod.response.RepairStep;
+import io.synod.response.ScrubBegun;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -29,7 +29,7 @@ public final class RepairApi {
             .describedAs("Answered at once. The learner begins a quick pass over its log, snapshots and checkpoints, in"
                     + " place of any other, and repairs what is damaged. synod scrub uses this call.")
             .curl("curl -X POST {learner}/actuator/scrub")
-            .answer(200, "The pass begins", Call.Content.json(ScrubBegun.class, "{'pass':8}"))
+            .response(200, "The pass begins", Call.Content.json(ScrubBegun.class, "{'pass':8}"))
             .problem(409, "This learner keeps nothing on disk, or its store has failed (stopped)",
                     "this learner keeps its log in memory (paxos.learner.storage)", ProblemType.NO_STORE,
                     ProblemType.STOPPED)
@@ -37,7 +37,7 @@ public final class RepairApi {
 
     static final Call SCRUB_NODE = new Call("POST", "/actuator/scrub/node", "scrubNode",
             "Check what a start needs besides the learner's store").at(ACCEPTOR, LEARNER).unpublished()
-            .answer(204, "The check has ended, and node.startDamage of GET /actuator/paxos has its outcome")
+            .response(204, "The check has ended, and node.startDamage of GET /actuator/paxos has its outcome")
             .handledBy(served -> request -> {
                 served.node().scrub().check();
                 request.empty(HttpURLConnection.HTTP_NO_CONTENT);
@@ -51,8 +51,8 @@ public final class RepairApi {
             .parameter(text(BODY, "store", "For begin: the path at which the caller sees the copy's store"))
             .parameter(text(BODY, "fingerprint", "For begin: the hash of the list of its files"))
             .parameter(number(BODY, "bytes", "For begin: the size of its files"))
-            .answer(200, "After begin: whether files must be sent. After fill: what was taken")
-            .answer(204, "The repair has ended, and the files that were sent are deleted")
+            .response(200, "After begin: whether files must be sent. After fill: what was taken")
+            .response(204, "The repair has ended, and the files that were sent are deleted")
             .handledBy(served -> request -> step(served.learner().repairCalls(), request));
 
     static final Call REPAIR_FILE = new Call("PUT", "/actuator/repair/file", "repairFile", "Take one file of a copy")
@@ -62,7 +62,7 @@ public final class RepairApi {
             .parameter(number(QUERY, "bytes", "The size of the file").required())
             .parameter(text(QUERY, "sha256", "The SHA-256 of the file, in hexadecimal digits").required())
             .body(Call.Content.bytes(Call.BYTES))
-            .answer(204, "The file is stored")
+            .response(204, "The file is stored")
             .handledBy(served -> request -> {
                 try (StoreCopy copy = served.learner().repairCalls().copyOf(request.text("repair"))) {
                     copy.put(request.text("file"), request.number("bytes"), request.text("sha256"), request.body());

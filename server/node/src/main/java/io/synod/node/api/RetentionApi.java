@@ -1,14 +1,5 @@
 package io.synod.node.api;
 
-import static io.synod.answer.ProblemType.BAD_REQUEST;
-import static io.synod.answer.ProblemType.CONFLICT;
-import static io.synod.answer.ProblemType.NOT_DELIVERED;
-import static io.synod.answer.ProblemType.NOT_FOUND;
-import static io.synod.answer.ProblemType.NO_QUORUM;
-import static io.synod.answer.ProblemType.NO_STORE;
-import static io.synod.answer.ProblemType.STOPPED;
-import static io.synod.answer.ProblemType.UNAVAILABLE;
-import static io.synod.answer.ProblemType.UNKNOWN;
 import static io.synod.node.http.Call.Content.json;
 import static io.synod.node.http.Parameter.In.BODY;
 import static io.synod.node.http.Parameter.In.QUERY;
@@ -16,8 +7,16 @@ import static io.synod.node.http.Parameter.flag;
 import static io.synod.node.http.Parameter.number;
 import static io.synod.node.http.Parameter.text;
 import static io.synod.protocol.RoleType.LEARNER;
+import static io.synod.response.ProblemType.BAD_REQUEST;
+import static io.synod.response.ProblemType.CONFLICT;
+import static io.synod.response.ProblemType.NOT_DELIVERED;
+import static io.synod.response.ProblemType.NOT_FOUND;
+import static io.synod.response.ProblemType.NO_QUORUM;
+import static io.synod.response.ProblemType.NO_STORE;
+import static io.synod.response.ProblemType.STOPPED;
+import static io.synod.response.ProblemType.UNAVAILABLE;
+import static io.synod.response.ProblemType.UNKNOWN;
 
-import io.synod.answer.RetentionStatus;
 import io.synod.cluster.RetentionLimits;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.node.http.Call;
@@ -26,6 +25,7 @@ import io.synod.node.http.Request;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.StreamChecks;
+import io.synod.response.RetentionStatus;
 import java.io.IOException;
 import java.util.List;
 
@@ -53,13 +53,13 @@ public final class RetentionApi {
     static final Call GET = new Call("GET", "/api/retention", "readRetentionPolicy",
             "Show how much of the log the cluster keeps")
             .at(LEARNER)
-            .describedAs("As far as this learner has delivered the log. With limits in the query, the answer also says"
-                    + " what they would drop at this learner, and nothing is changed.")
+            .describedAs("As far as this learner has delivered the log. With limits in the query, the response"
+                    + " also says what they would drop at this learner, and nothing is changed.")
             .curl("curl {learner}/api/retention")
             .parameter(text(QUERY, "age", AGE))
             .parameter(text(QUERY, "bytes", BYTES))
             .parameter(text(QUERY, "instances", INSTANCES))
-            .answer(200, "The retention", STATUS)
+            .response(200, "The retention", STATUS)
             .problem(400, "A limit is wrong", WRONG_LIMIT, BAD_REQUEST)
             .problem(409, "This learner has no disk; ask another", IN_MEMORY, NO_STORE)
             .handledBy(served -> request -> request.json(served.learner().retention().status(limits(request))));
@@ -79,7 +79,7 @@ public final class RetentionApi {
                     + " checkpoint needs an earlier instance"))
             .parameter(flag(BODY, "confirm", "Allows a limit to be lowered, or the log to be dropped"))
             .body(new Content(Call.JSON, null, "{'age':'30d','confirm':true}"))
-            .answer(200, "The change is in the log", STATUS)
+            .response(200, "The change is in the log", STATUS)
             .problem(400, "A limit is wrong, or none is given", WRONG_LIMIT, BAD_REQUEST)
             .problem(404, "Spring Boot's settings of management endpoints forbid a trim at this service; ask another",
                     FORBIDDEN_DETAIL, NOT_FOUND)

@@ -1,17 +1,5 @@
 package io.synod.node.api;
 
-import static io.synod.answer.ProblemType.BAD_IDEMPOTENCY_KEY;
-import static io.synod.answer.ProblemType.BAD_REQUEST;
-import static io.synod.answer.ProblemType.CONFLICT;
-import static io.synod.answer.ProblemType.FOREIGN_ORIGIN;
-import static io.synod.answer.ProblemType.GONE;
-import static io.synod.answer.ProblemType.KEY_OF_ANOTHER_VALUE;
-import static io.synod.answer.ProblemType.NOT_SUBMITTED;
-import static io.synod.answer.ProblemType.OTHER_LOG;
-import static io.synod.answer.ProblemType.OVERLOADED;
-import static io.synod.answer.ProblemType.TOO_LARGE;
-import static io.synod.answer.ProblemType.TOO_MANY_CONSUMERS;
-import static io.synod.answer.ProblemType.UNKNOWN;
 import static io.synod.node.http.Call.Content.json;
 import static io.synod.node.http.Parameter.In.HEADER;
 import static io.synod.node.http.Parameter.In.QUERY;
@@ -19,6 +7,18 @@ import static io.synod.node.http.Parameter.text;
 import static io.synod.node.http.Parameter.texts;
 import static io.synod.protocol.RoleType.CLIENT;
 import static io.synod.protocol.RoleType.LEARNER;
+import static io.synod.response.ProblemType.BAD_IDEMPOTENCY_KEY;
+import static io.synod.response.ProblemType.BAD_REQUEST;
+import static io.synod.response.ProblemType.CONFLICT;
+import static io.synod.response.ProblemType.FOREIGN_ORIGIN;
+import static io.synod.response.ProblemType.GONE;
+import static io.synod.response.ProblemType.KEY_OF_ANOTHER_VALUE;
+import static io.synod.response.ProblemType.NOT_SUBMITTED;
+import static io.synod.response.ProblemType.OTHER_LOG;
+import static io.synod.response.ProblemType.OVERLOADED;
+import static io.synod.response.ProblemType.TOO_LARGE;
+import static io.synod.response.ProblemType.TOO_MANY_CONSUMERS;
+import static io.synod.response.ProblemType.UNKNOWN;
 
 import io.synod.cluster.key.HttpRole;
 import io.synod.node.http.Call;
@@ -62,7 +62,7 @@ public final class SubmitApi {
                     .with("items", Map.of("type", "string", "pattern", ":"))
                     .example(List.of("type:Booked")))
             .body(new Content("*/*", null, "'a value'"))
-            .answer(201, "Decided, and delivered at this place; the index is null if no learner told it in time",
+            .response(201, "Decided, and delivered at this place; the index is null if no learner told it in time",
                     json(JsonSchemas.Placed.class, "{'instance':42,'index':7,'logId':'0a0b0c0d0e0f1011'}"))
             .problem(400, "The Idempotency-Key is not allowed; or a stream or header exceeds a bound, or a parameter"
                     + " is misspelled or would be lost (bad-request)",
@@ -91,7 +91,7 @@ public final class SubmitApi {
                             "{'values':[{'value':'cancelled','streams':['booking-17','show-3'],"
                                     + "'headers':{'type':'Cancelled'}}],'if':[{'stream':'booking-17',"
                                     + "'unchangedSince':'52:0'}]}"))
-            .answer(201, "The place of the first value, or where it would have stood; the others follow it",
+            .response(201, "The place of the first value, or where it would have stood; the others follow it",
                     json(JsonSchemas.Placed.class, "{'instance':53,'index':0,'logId':'0a0b0c0d0e0f1011'}"))
             .problem(400,
                     "The body is no append, has a member that is not known, exceeds a bound, or has a position"

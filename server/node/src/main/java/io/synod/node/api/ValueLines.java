@@ -1,7 +1,5 @@
 package io.synod.node.api;
 
-import io.synod.answer.DeliveredValue;
-import io.synod.answer.ProblemType;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.Request;
@@ -23,6 +21,8 @@ import io.synod.read.HeaderFilter;
 import io.synod.read.ReadEnd;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
+import io.synod.response.DeliveredValue;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;

@@ -1,6 +1,5 @@
 package io.synod.node.api;
 
-import io.synod.answer.ValuePage;
 import io.synod.node.access.Caller;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.http.Handler;
@@ -10,6 +9,7 @@ import io.synod.node.reading.ReadPosition;
 import io.synod.node.reading.ReaderBudget;
 import io.synod.node.reading.ValuePages;
 import io.synod.node.reading.subscription.Subscribers;
+import io.synod.response.ValuePage;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -35,7 +35,7 @@ public final class ValueReads implements Handler {
     }
 
     @Override
-    public void answer(Request request) throws IOException, InterruptedException {
+    public void respond(Request request) throws IOException, InterruptedException {
         String accept = request.exchange().requestHeader("Accept");
         if (accept != null && accept.contains(ValueLines.MEDIA_TYPE)) {
             new ValueLines(request, log, readIndexes, idle.toNanos()).answer(subscribers);

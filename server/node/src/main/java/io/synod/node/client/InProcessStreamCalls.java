@@ -1,6 +1,5 @@
 package io.synod.node.client;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.StreamChecks;
@@ -10,6 +9,7 @@ import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.stream.AppendFindings;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.KeyFindings;
+import io.synod.response.ProblemType;
 import io.synod.submission.StreamCalls;
 import io.synod.submission.outcome.AppendOutcome;
 import java.io.IOException;

@@ -68,10 +68,10 @@ public final class RemoteTables implements LogTables {
     }
 
     private static List<String> ask(HttpStreamCalls calls) throws IOException {
-        ServiceCalls.Answer answer = calls.learner().call(PATH, null, ANSWER_MAX);
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw new IOException(HttpStreamCalls.refusal(answer.status(), answer.body()));
+        ServiceCalls.Response response = calls.learner().call(PATH, null, ANSWER_MAX);
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw new IOException(HttpStreamCalls.refusal(response.status(), response.body()));
         }
-        return new String(answer.body(), StandardCharsets.UTF_8).lines().toList();
+        return new String(response.body(), StandardCharsets.UTF_8).lines().toList();
     }
 }

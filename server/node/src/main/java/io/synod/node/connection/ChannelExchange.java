@@ -1,6 +1,5 @@
 package io.synod.node.connection;
 
-import io.synod.answer.ProblemType;
 import io.synod.connection.CallHead;
 import io.synod.connection.Channel;
 import io.synod.connection.ChannelInput;
@@ -11,6 +10,7 @@ import io.synod.node.access.Caller;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package io.synod.node.connection;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.access.Caller;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import org.jspecify.annotations.Nullable;

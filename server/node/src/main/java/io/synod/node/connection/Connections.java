@@ -1,6 +1,5 @@
 package io.synod.node.connection;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.BufferSizes;
 import io.synod.connection.Channel;
 import io.synod.connection.LearnerHeartbeat;
@@ -21,6 +20,7 @@ import io.synod.node.reading.subscription.Subscribers;
 import io.synod.node.reading.subscription.SubscriptionEnd;
 import io.synod.node.sharing.Resource;
 import io.synod.protocol.LogId;
+import io.synod.response.ProblemType;
 import io.synod.submission.concurrent.ByteBudget;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.synod.node.connection;
 
-import io.synod.answer.Sickness;
-import io.synod.answer.Sickness.Cause;
+import io.synod.response.Sickness;
+import io.synod.response.Sickness.Cause;
 import org.jspecify.annotations.Nullable;
 
 /**

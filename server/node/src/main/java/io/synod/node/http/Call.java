@@ -1,8 +1,8 @@
 package io.synod.node.http;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.key.HttpRole;
 import io.synod.protocol.RoleType;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,8 +37,8 @@ public final class Call {
         }
     }
 
-    /** An answer that is no problem. */
-    public record Answer(int status, String meaning, List<Content> contents) {}
+    /** A response that is no problem. */
+    public record Response(int status, String meaning, List<Content> contents) {}
 
     /**
      * The problems of one status.
@@ -65,7 +65,7 @@ public final class Call {
     private final String id;
     private final String summary;
     private final List<Parameter> parameters = new ArrayList<>();
-    private final List<Answer> answers = new ArrayList<>();
+    private final List<Response> responses = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     private List<RoleType> roles = List.of();
     private @Nullable HttpRole right;
@@ -116,7 +116,7 @@ public final class Call {
         return this;
     }
 
-    /** An embedded member answers 404, and gives this reason. */
+    /** An embedded member responds with 404, and gives this reason. */
     public Call notEmbedded(String reason) {
         notEmbedded = reason;
         return this;
@@ -140,7 +140,9 @@ public final class Call {
         return this;
     }
 
-    /** A limited token may make the call, because the handler checks the body or the frames, or filters the answer. */
+    /**
+     * A limited token may make the call, because the handler checks the body or the frames, or filters the response.
+     */
     public Call limitedByHandler() {
         return limitedBy(NO_CHECK);
     }
@@ -166,7 +168,7 @@ public final class Call {
         return this;
     }
 
-    /** The cluster's key seals the answer, so an embedded member that has the key asks for no token. */
+    /** The cluster's key seals the response, so an embedded member that has the key asks for no token. */
     public Call sealed() {
         sealed = true;
         return this;
@@ -235,11 +237,11 @@ public final class Call {
     /** The call opens a WebSocket. */
     public Call webSocket(@Nullable Class<?> taken, Class<?> sent) {
         frames = new Frames(taken, sent);
-        return answer(101, "The WebSocket is open");
+        return response(101, "The WebSocket is open");
     }
 
-    public Call answer(int status, String meaning, Content... contents) {
-        answers.add(new Answer(status, meaning, List.of(contents)));
+    public Call response(int status, String meaning, Content... contents) {
+        responses.add(new Response(status, meaning, List.of(contents)));
         return this;
     }
 
@@ -323,8 +325,8 @@ public final class Call {
         return frames;
     }
 
-    public List<Answer> answers() {
-        return Collections.unmodifiableList(answers);
+    public List<Response> responses() {
+        return Collections.unmodifiableList(responses);
     }
 
     public List<Problem> problems() {

@@ -1,6 +1,5 @@
 package io.synod.node.http;
 
-import io.synod.answer.ProblemType;
 import io.synod.logging.Logger;
 import io.synod.node.access.AuditTrail;
 import io.synod.node.learner.log.PositionGoneException;
@@ -10,6 +9,7 @@ import io.synod.node.reading.ReadProblems;
 import io.synod.node.schema.RecordJson;
 import io.synod.node.sharing.Resource;
 import io.synod.node.sharing.Sharing;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
@@ -84,8 +84,8 @@ public final class CallServer {
     /**
      * Answers a request on the calling thread.
      *
-     * @throws IOException if the answer breaks off after it has begun. The server must then close the connection, so
-     *     that the caller does not take the answer for whole
+     * @throws IOException if the response breaks off after it has begun. The server must then close the connection, so
+     *     that the caller does not take the response for whole
      */
     public void serve(Exchange exchange) throws IOException {
         long begunNanos = System.nanoTime();
@@ -110,7 +110,7 @@ public final class CallServer {
         }
         int status = HttpURLConnection.HTTP_INTERNAL_ERROR;
         try {
-            answer(request);
+            respond(request);
             status = exchange.status();
         } finally {
             request.holds().close();
@@ -129,7 +129,7 @@ public final class CallServer {
         refuseAndAudit(new Request(exchange, null, names, sharing), refusal);
     }
 
-    /** Tells browsers what not to do with the answer. */
+    /** Tells browsers what not to do with the response. */
     private static void protect(Exchange exchange) {
         exchange.setHeader("X-Content-Type-Options", "nosniff");
         exchange.setHeader("Referrer-Policy", "no-referrer");
@@ -171,7 +171,7 @@ public final class CallServer {
         }
     }
 
-    private void answer(Request request) throws IOException {
+    private void respond(Request request) throws IOException {
         Exchange exchange = request.exchange();
         ProblemException refusal;
         try {
@@ -194,7 +194,7 @@ public final class CallServer {
             refusal = failed(request, e);
         }
         if (exchange.status() != 0) {
-            throw new IOException("the answer breaks off", refusal);
+            throw new IOException("the response breaks off", refusal);
         }
         write(request, refusal.isElsewhere() ? exchange.sendElsewhere(refusal) : refusal);
     }
@@ -219,7 +219,7 @@ public final class CallServer {
                 requireHandshake(request);
             }
             request.requireKnownQuery();
-            handler.answer(request);
+            handler.respond(request);
             return;
         }
         List<String> methods = handlers.keySet().stream().filter(other -> other.hasPath(exchange.path()))

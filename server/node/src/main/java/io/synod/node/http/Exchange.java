@@ -11,7 +11,7 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One request and its answer. Each HTTP server implements it for {@link CallServer}. One thread uses it. */
+/** One request and its response. Each HTTP server implements it for {@link CallServer}. One thread uses it. */
 public interface Exchange extends PeerExchange {
 
     /** The length of a body that is not known before the body ends. */
@@ -55,7 +55,7 @@ public interface Exchange extends PeerExchange {
     InputStream requestBody() throws IOException;
 
     /**
-     * Begins the answer, and returns the stream for its body. The server ends the answer.
+     * Begins the response, and returns the stream for its body. The server ends the response.
      *
      * @param length of the body in bytes, or {@link #UNKNOWN_LENGTH}
      */
@@ -66,7 +66,7 @@ public interface Exchange extends PeerExchange {
         return begin(HttpURLConnection.HTTP_OK, UNKNOWN_LENGTH);
     }
 
-    /** Returns the status of the answer; 0 before the answer has begun. */
+    /** Returns the status of the response; 0 before the response has begun. */
     int status();
 
     /**

@@ -1,6 +1,5 @@
 package io.synod.node.http;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.key.HttpRole;
 import io.synod.node.access.Caller;
 import io.synod.node.access.FailedTries;
@@ -10,6 +9,7 @@ import io.synod.node.access.TokenRegistry;
 import io.synod.node.access.TokenVerifier;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -48,7 +48,7 @@ public final class Guard {
     private final @Nullable TokenVerifier verifier;
     /** Whether anyone who reaches the port may make every call. */
     private final boolean open;
-    /** Whether a call whose answer is sealed takes no token. */
+    /** Whether a call whose response is sealed takes no token. */
     private final boolean keySuffices;
     /** The other origins whose pages are allowed; null if the server answers no pages at all. */
     private final @Nullable Set<String> origins;
@@ -86,7 +86,7 @@ public final class Guard {
      *
      * @param tokens null if the member knows none
      * @param open whether anyone may make every call
-     * @param hasKey whether the cluster's key seals the answers to other members
+     * @param hasKey whether the cluster's key seals the responses to other members
      * @param ownHosts the names by which the members are called
      */
     public static Guard ofEmbedded(@Nullable TokenRegistry tokens, boolean open, boolean hasKey,

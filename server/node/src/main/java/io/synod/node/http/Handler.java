@@ -7,6 +7,6 @@ import java.io.IOException;
 @FunctionalInterface
 public interface Handler {
 
-    /** @throws ProblemException to refuse the call, before the answer has begun */
-    void answer(Request request) throws IOException, InterruptedException;
+    /** @throws ProblemException to refuse the call, before the response has begun */
+    void respond(Request request) throws IOException, InterruptedException;
 }

@@ -1,15 +1,16 @@
 package io.synod.node.http;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.access.Caller;
 import io.synod.node.access.Rights;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReaderBudget;
+import io.synod.node.schema.JsonErrors;
 import io.synod.node.schema.RecordJson;
 import io.synod.node.sharing.Holds;
 import io.synod.node.sharing.Resource;
 import io.synod.node.sharing.Share;
 import io.synod.node.sharing.Sharing;
+import io.synod.response.ProblemType;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -80,12 +81,12 @@ public final class Request {
         return caller;
     }
 
-    /** Returns whose part of the {@link ReaderBudget} the answer takes. */
+    /** Returns whose part of the {@link ReaderBudget} the response takes. */
     public Object application() {
         return ReaderBudget.applicationOf(caller, exchange.origin());
     }
 
-    /** Returns the hold for the answer to this request. */
+    /** Returns the hold for the response to this request. */
     public ReaderBudget.Hold openHold(ReaderBudget budget) {
         return budget.open(application(), exchange.bufferBytes());
     }
@@ -389,7 +390,7 @@ public final class Request {
             }
             wrong = "the body cannot be read as JSON: it must be a JSON object";
         } catch (JacksonException e) {
-            wrong = "the body cannot be read as JSON: " + shortened(e.getOriginalMessage());
+            wrong = "the body cannot be read as JSON: " + JsonErrors.causeOf(e);
         }
         String type = exchange.requestHeader("Content-Type");
         throw type == null || type.contains("json") ? ProblemException.badRequest(wrong)
@@ -427,14 +428,14 @@ public final class Request {
         return bodyBrokeOff;
     }
 
-    /** Returns whether the caller wants only the head of the answer. */
+    /** Returns whether the caller wants only the head of the response. */
     public boolean isHead() {
         return exchange.method().equals("HEAD");
     }
 
     /** Answers 200 with the JSON of a record. */
-    public void json(Object answer) throws IOException {
-        json(HttpURLConnection.HTTP_OK, RecordJson.bytes(answer));
+    public void json(Object response) throws IOException {
+        json(HttpURLConnection.HTTP_OK, RecordJson.bytes(response));
     }
 
     /** Answers with JSON that is already written. With its length known, a short answer is one packet. */
@@ -443,12 +444,12 @@ public final class Request {
     }
 
     /** Answers 200 with the JSON of a large record, which is written in parts and never lies in memory as a whole. */
-    public void largeJson(Object answer) throws IOException {
-        RecordJson.writeTo(answer, begin(HttpURLConnection.HTTP_OK, jsonType(), Exchange.UNKNOWN_LENGTH));
+    public void largeJson(Object response) throws IOException {
+        RecordJson.writeTo(response, begin(HttpURLConnection.HTTP_OK, jsonType(), Exchange.UNKNOWN_LENGTH));
     }
 
     /**
-     * Returns the media type for an answer in JSON. Only a read is refused for its {@code Accept}, because any other
+     * Returns the media type for a response in JSON. Only a read is refused for its {@code Accept}, because any other
      * call has taken effect by now.
      */
     private String jsonType() {
@@ -474,8 +475,8 @@ public final class Request {
     }
 
     /** Answers 200 with bytes. */
-    public void bytes(byte[] answer) throws IOException {
-        begin(HttpURLConnection.HTTP_OK, Call.BYTES, answer.length).write(answer);
+    public void bytes(byte[] response) throws IOException {
+        begin(HttpURLConnection.HTTP_OK, Call.BYTES, response.length).write(response);
     }
 
     /** Answers without a body. */
@@ -484,7 +485,7 @@ public final class Request {
     }
 
     /**
-     * Begins an answer, and returns the stream for its body.
+     * Begins a response, and returns the stream for its body.
      *
      * @param length of the body in bytes, or {@link Exchange#UNKNOWN_LENGTH}
      */
@@ -493,7 +494,7 @@ public final class Request {
         return exchange.begin(status, length);
     }
 
-    /** Leaves the answer to the server itself. */
+    /** Leaves the response to the server itself. */
     public void passOn() throws IOException {
         exchange.passOn(this);
     }

@@ -1,7 +1,5 @@
 package io.synod.node.learner;
 
-import io.synod.answer.HistoryStatus;
-import io.synod.answer.ProblemType;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.call.KeyLookup;
 import io.synod.node.learner.call.LogSummaries;
@@ -20,6 +18,8 @@ import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
+import io.synod.response.HistoryStatus;
+import io.synod.response.ProblemType;
 import io.synod.retention.Holding;
 import io.synod.retention.HoldingLines;
 import io.synod.retention.Retention;

@@ -1,6 +1,5 @@
 package io.synod.node.learner;
 
-import io.synod.answer.HistoryStatus;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.call.KeyLookup;
 import io.synod.node.learner.call.LogSummaries;
@@ -14,6 +13,7 @@ import io.synod.node.learner.repair.MissingCheckpoints;
 import io.synod.node.learner.repair.PeerHoldings;
 import io.synod.node.learner.storage.KeptErasures;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.HistoryStatus;
 import io.synod.retention.Retention;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,6 @@ package io.synod.node.learner;
 
 import static io.synod.cluster.property.PaxosProperties.LEARNER_FREE_BYTES_MIN;
 
-import io.synod.answer.HistoryStatus;
 import io.synod.learner.Learner;
 import io.synod.learner.state.LogState;
 import io.synod.node.learner.call.AgeKeeper;
@@ -37,6 +36,7 @@ import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.node.policy.retention.CutDelay;
 import io.synod.node.policy.retention.LearnerRetention;
 import io.synod.node.policy.retention.RetentionNote;
+import io.synod.response.HistoryStatus;
 import io.synod.retention.Holding;
 import io.synod.retention.Retention;
 import io.synod.runtime.thread.Scheduler;

@@ -1,6 +1,5 @@
 package io.synod.node.learner;
 
-import io.synod.answer.HistoryStatus;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.Learner;
 import io.synod.learner.output.Delivered;
@@ -25,6 +24,7 @@ import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.status.RoleProbe;
 import io.synod.node.status.StoreProbe;
+import io.synod.response.HistoryStatus;
 import io.synod.runtime.OutputSink;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.CommitTimes;

@@ -1,8 +1,5 @@
 package io.synod.node.learner;
 
-import io.synod.answer.HistoryStatus;
-import io.synod.answer.ProblemType;
-import io.synod.answer.ScrubBegun;
 import io.synod.learner.setup.StoreDamage;
 import io.synod.logging.Logger;
 import io.synod.node.learner.repair.MissingInstances;
@@ -15,6 +12,9 @@ import io.synod.node.policy.repair.RepairSchedule.Subject;
 import io.synod.node.policy.repair.Scrub;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
+import io.synod.response.HistoryStatus;
+import io.synod.response.ProblemType;
+import io.synod.response.ScrubBegun;
 import io.synod.retention.Holding;
 import io.synod.retention.HoldingLines;
 import java.time.Instant;

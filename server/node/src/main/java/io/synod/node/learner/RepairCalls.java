@@ -1,13 +1,13 @@
 package io.synod.node.learner;
 
-import io.synod.answer.ProblemType;
-import io.synod.answer.RepairStep;
 import io.synod.backup.StoreListing;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.repair.MissingInstances;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreCopy;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
+import io.synod.response.RepairStep;
 import io.synod.storage.StoreUnusableException;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

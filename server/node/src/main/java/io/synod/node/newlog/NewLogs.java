@@ -1,7 +1,5 @@
 package io.synod.node.newlog;
 
-import io.synod.answer.ProblemType;
-import io.synod.answer.StagedLevel;
 import io.synod.backup.BackupLayout;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PaxosProperties;
@@ -21,6 +19,8 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
+import io.synod.response.ProblemType;
+import io.synod.response.StagedLevel;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import java.io.IOException;

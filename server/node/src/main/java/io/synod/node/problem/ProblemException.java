@@ -1,6 +1,6 @@
 package io.synod.node.problem;
 
-import io.synod.answer.ProblemType;
+import io.synod.response.ProblemType;
 import io.synod.runtime.loop.LoopUnavailableException;
 import java.net.HttpURLConnection;
 import java.util.Collections;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a call to a node. The message is the problem's detail: one line for people, which says what was wrong. The
- * exception has no stack trace, because it is an answer and not a fault.
+ * exception has no stack trace, because it is a response and not a fault.
  */
 public final class ProblemException extends RuntimeException {
 

@@ -1,11 +1,11 @@
 package io.synod.node.proposer;
 
-import io.synod.answer.JsonDoc;
-import io.synod.answer.ProblemType;
 import io.synod.node.part.NodeCore;
 import io.synod.node.problem.ProblemException;
 import io.synod.proposer.HandOverEnded;
 import io.synod.proposer.Proposer;
+import io.synod.response.JsonDoc;
+import io.synod.response.ProblemType;
 import io.synod.role.Output;
 import io.synod.runtime.OutputSink;
 import java.util.concurrent.ArrayBlockingQueue;

@@ -1,9 +1,5 @@
 package io.synod.node.proposer;
 
-import io.synod.answer.MemberInfo;
-import io.synod.answer.Members;
-import io.synod.answer.ProblemType;
-import io.synod.answer.ProposedChange;
 import io.synod.node.part.NodeCore;
 import io.synod.node.problem.ProblemException;
 import io.synod.proposer.MembersView;
@@ -15,6 +11,10 @@ import io.synod.protocol.membership.MembershipChange;
 import io.synod.protocol.membership.MembershipChange.Place;
 import io.synod.protocol.membership.MembershipChange.RefusedException;
 import io.synod.protocol.membership.Memberships;
+import io.synod.response.MemberInfo;
+import io.synod.response.Members;
+import io.synod.response.ProblemType;
+import io.synod.response.ProposedChange;
 import io.synod.runtime.setup.NodeSettings;
 import io.synod.udp.address.PeerAddress;
 import io.synod.udp.address.PeerDirectory;

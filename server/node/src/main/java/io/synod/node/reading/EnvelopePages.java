@@ -1,6 +1,5 @@
 package io.synod.node.reading;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ValueRun;
 import io.synod.node.learner.log.DeliveredLog;
@@ -12,6 +11,7 @@ import io.synod.protocol.entry.EnvelopePage;
 import io.synod.protocol.entry.Envelopes;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.entry.RewrittenBatch;
+import io.synod.response.ProblemType;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;

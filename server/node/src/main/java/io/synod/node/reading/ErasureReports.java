@@ -1,7 +1,5 @@
 package io.synod.node.reading;
 
-import io.synod.answer.ErasureList;
-import io.synod.answer.ErasurePreview;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
@@ -15,6 +13,8 @@ import io.synod.protocol.ProtocolLimits;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.response.ErasureList;
+import io.synod.response.ErasurePreview;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.synod.node.reading;
 
-import io.synod.answer.JsonDoc;
-import io.synod.answer.ProblemType;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.call.ReadIndexes;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogId;
+import io.synod.response.JsonDoc;
+import io.synod.response.ProblemType;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package io.synod.node.reading;
 
-import io.synod.answer.Problem;
-import io.synod.answer.ProblemType;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.learner.record.RecordDamagedException;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
+import io.synod.response.Problem;
+import io.synod.response.ProblemType;
 import java.net.HttpURLConnection;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.synod.node.reading;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.access.Caller;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.sharing.Pool;
+import io.synod.response.ProblemType;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

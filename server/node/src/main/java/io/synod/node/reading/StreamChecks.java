@@ -1,6 +1,5 @@
 package io.synod.node.reading;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.http.HttpStreamCalls;
 import io.synod.learner.session.ConsumerState;
 import io.synod.learner.state.LogState;
@@ -28,6 +27,7 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.KeyFindings;
 import io.synod.protocol.stream.PseudoConsumers;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.response.ProblemType;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;

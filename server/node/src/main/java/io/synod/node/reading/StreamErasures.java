@@ -1,7 +1,5 @@
 package io.synod.node.reading;
 
-import io.synod.answer.JsonDoc;
-import io.synod.answer.ProblemType;
 import io.synod.learner.output.ErasureOutcome;
 import io.synod.learner.view.ErasureProgress;
 import io.synod.node.learner.LearnerPart;
@@ -13,6 +11,8 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.StreamLimits;
+import io.synod.response.JsonDoc;
+import io.synod.response.ProblemType;
 import io.synod.runtime.loop.LoopUnavailableException;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +36,7 @@ public record StreamErasures(LearnerPart learner) {
     /** How far all erasures up to an instance have come. */
     @JsonDoc(name = "Erasure")
     public record Progress(
-            @JsonDoc("The answer is about all erasures up to this instance") long instance,
+            @JsonDoc("The response is about all erasures up to this instance") long instance,
             String logId,
             @JsonDoc(COMPLETE) boolean complete,
             @JsonDoc(MISSING) List<String> missing) {}

@@ -1,7 +1,5 @@
 package io.synod.node.reading;
 
-import io.synod.answer.JsonDoc;
-import io.synod.answer.OmitsNull;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.access.Rights;
 import io.synod.node.learner.LearnerPart;
@@ -18,6 +16,8 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.protocol.stream.StreamListing;
 import io.synod.read.ListRequest;
+import io.synod.response.JsonDoc;
+import io.synod.response.OmitsNull;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.synod.node.reading;
 
-import io.synod.answer.DeliveredValue;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
+import io.synod.response.DeliveredValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;

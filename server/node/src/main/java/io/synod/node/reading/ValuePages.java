@@ -1,7 +1,5 @@
 package io.synod.node.reading;
 
-import io.synod.answer.DeliveredValue;
-import io.synod.answer.ValuePage;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogWatch;
@@ -13,6 +11,8 @@ import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.StreamFilter;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
+import io.synod.response.DeliveredValue;
+import io.synod.response.ValuePage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

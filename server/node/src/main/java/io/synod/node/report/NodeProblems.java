@@ -1,9 +1,9 @@
 package io.synod.node.report;
 
-import io.synod.answer.Sickness;
 import io.synod.node.ServerNode;
 import io.synod.node.status.NodeViews;
 import io.synod.protocol.RoleType;
+import io.synod.response.Sickness;
 import io.synod.runtime.loop.EventLoop;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,9 +1,9 @@
 package io.synod.node.report;
 
-import io.synod.answer.ErasureRemains;
 import io.synod.node.ServerNode;
 import io.synod.node.part.NodeDescription;
 import io.synod.protocol.RoleType;
+import io.synod.response.ErasureRemains;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

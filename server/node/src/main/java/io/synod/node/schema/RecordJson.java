@@ -1,10 +1,10 @@
 package io.synod.node.schema;
 
-import io.synod.answer.OmitsNull;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.StorageId;
+import io.synod.response.OmitsNull;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,10 +28,10 @@ import tools.jackson.core.io.SerializedString;
 import tools.jackson.core.json.JsonFactory;
 
 /**
- * Writes the answers of a node as JSON. It uses only Jackson's streaming classes. Jackson's mapper fails unless
+ * Writes the responses of a node as JSON. It uses only Jackson's streaming classes. Jackson's mapper fails unless
  * {@code jackson-annotations} is as new as the mapper, and in an embedded member the application chooses that version.
  *
- * <p>An answer consists of records, maps, collections, texts, enums, booleans and numbers. A record has a member for
+ * <p>A response consists of records, maps, collections, texts, enums, booleans and numbers. A record has a member for
  * each component, and for each further method {@code isName()}. {@link OmitsNull} on a record or a component leaves
  * out what is null. Ids of 64 bits are written as text, as logs and the command line write them too: anyone who reads
  * JSON into numbers of 53 bits, as JavaScript does, would take one id for another. Thread-safe.
@@ -60,9 +60,9 @@ public final class RecordJson {
 
     private RecordJson() {}
 
-    /** Returns the JSON of an answer, in UTF-8. */
-    public static byte[] bytes(Object answer) {
-        return bytes(answer, false);
+    /** Returns the JSON of a response, in UTF-8. */
+    public static byte[] bytes(Object response) {
+        return bytes(response, false);
     }
 
     /** Returns the JSON of a node's view, in UTF-8. A view leaves out every member that is null. */
@@ -70,23 +70,23 @@ public final class RecordJson {
         return bytes(view, true);
     }
 
-    private static byte[] bytes(Object answer, boolean omitsNull) {
+    private static byte[] bytes(Object response, boolean omitsNull) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        writeAndClose(answer, FACTORY.createGenerator(ObjectWriteContext.empty(), bytes), omitsNull);
+        writeAndClose(response, FACTORY.createGenerator(ObjectWriteContext.empty(), bytes), omitsNull);
         return bytes.toByteArray();
     }
 
-    /** Returns the JSON of an answer as text. */
-    public static String text(Object answer) {
+    /** Returns the JSON of a response as text. */
+    public static String text(Object response) {
         StringWriter text = new StringWriter();
-        writeAndClose(answer, FACTORY.createGenerator(ObjectWriteContext.empty(), text), false);
+        writeAndClose(response, FACTORY.createGenerator(ObjectWriteContext.empty(), text), false);
         return text.toString();
     }
 
-    /** Writes the JSON of an answer in parts, and closes the stream. */
-    public static void writeTo(Object answer, OutputStream stream) throws IOException {
+    /** Writes the JSON of a response in parts, and closes the stream. */
+    public static void writeTo(Object response, OutputStream stream) throws IOException {
         try {
-            writeAndClose(answer, FACTORY.createGenerator(ObjectWriteContext.empty(), stream), false);
+            writeAndClose(response, FACTORY.createGenerator(ObjectWriteContext.empty(), stream), false);
         } catch (JacksonException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
         }
@@ -98,8 +98,8 @@ public final class RecordJson {
     }
 
     /** After a failure the generator stays open, because closing it would complete the JSON that was begun. */
-    private static void writeAndClose(Object answer, JsonGenerator out, boolean omitsNull) {
-        write(answer, out, omitsNull);
+    private static void writeAndClose(Object response, JsonGenerator out, boolean omitsNull) {
+        write(response, out, omitsNull);
         out.close();
     }
 
@@ -126,7 +126,7 @@ public final class RecordJson {
                 out.writeEndArray();
             }
             default -> throw new IllegalArgumentException(
-                    "an answer cannot hold a " + value.getClass().getName() + ": make it a record or a text");
+                    "a response cannot hold a " + value.getClass().getName() + ": make it a record or a text");
         }
     }
 

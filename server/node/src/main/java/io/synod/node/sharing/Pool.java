@@ -1,8 +1,8 @@
 package io.synod.node.sharing;
 
-import io.synod.answer.ResourceUse;
 import io.synod.node.access.Caller;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ResourceUse;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package io.synod.node.sharing;
 
-import io.synod.answer.ResourceUse;
 import io.synod.learner.Learner;
 import io.synod.node.access.Caller;
 import io.synod.node.learner.LearnerPart;
 import io.synod.node.learner.call.CheckpointCalls;
+import io.synod.response.ResourceUse;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

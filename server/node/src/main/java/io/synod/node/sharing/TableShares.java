@@ -1,11 +1,11 @@
 package io.synod.node.sharing;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.key.Grant;
 import io.synod.node.access.Caller;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.response.ProblemType;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

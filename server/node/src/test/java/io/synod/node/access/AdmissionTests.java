@@ -3,13 +3,13 @@ package io.synod.node.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.key.Grant;
 import io.synod.cluster.key.HttpRole;
 import io.synod.cluster.key.HttpToken;
 import io.synod.cluster.property.PropertyValues;
 import io.synod.node.Logged;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;

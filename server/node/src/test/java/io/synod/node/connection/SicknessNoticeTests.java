@@ -2,7 +2,7 @@ package io.synod.node.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.answer.Sickness;
+import io.synod.response.Sickness;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

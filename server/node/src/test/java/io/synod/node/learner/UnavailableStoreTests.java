@@ -8,7 +8,6 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Logs;
@@ -22,6 +21,7 @@ import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.policy.erasure.ErasureRecord;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import io.synod.runtime.thread.Scheduler;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.synod.node.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.answer.DeliveredValue;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Logs;
@@ -11,6 +10,7 @@ import io.synod.protocol.Bytes;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.LabeledValue;
 import io.synod.protocol.stream.Labels;
+import io.synod.response.DeliveredValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

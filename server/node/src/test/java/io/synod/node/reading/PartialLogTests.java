@@ -8,7 +8,6 @@ import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import io.synod.answer.ValuePage;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.index.Backlogs;
 import io.synod.node.learner.index.StreamIndex;
@@ -25,6 +24,7 @@ import io.synod.node.policy.retention.KeptBeginning;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.LogPosition;
+import io.synod.response.ValuePage;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
 import java.time.Instant;

@@ -2,8 +2,6 @@ package io.synod.node.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.answer.DeliveredValue;
-import io.synod.answer.ValuePage;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.ReadIndex;
 import io.synod.node.learner.log.DeliveredLog;
@@ -13,6 +11,8 @@ import io.synod.node.learner.log.Logs;
 import io.synod.node.reading.subscription.Subscription;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.response.DeliveredValue;
+import io.synod.response.ValuePage;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,10 +4,10 @@ import static io.synod.node.InProcessCluster.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.InProcessCluster;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.NodeType;
+import io.synod.response.ProblemType;
 import io.synod.runtime.loop.EventLoop;
 import java.nio.file.Path;
 import java.util.ArrayList;

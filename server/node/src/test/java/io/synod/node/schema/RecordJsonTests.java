@@ -6,13 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.synod.acceptor.view.AcceptorView;
-import io.synod.answer.Conflict;
-import io.synod.answer.Health;
-import io.synod.answer.JsonDoc;
-import io.synod.answer.NodeDescriptor;
-import io.synod.answer.OmitsNull;
-import io.synod.answer.Problem;
-import io.synod.answer.RejoinStatus;
 import io.synod.client.view.ClientView;
 import io.synod.learner.output.TrimOutcome;
 import io.synod.learner.view.LearnerView;
@@ -23,6 +16,13 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.LogId;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.StorageId;
+import io.synod.response.Conflict;
+import io.synod.response.Health;
+import io.synod.response.JsonDoc;
+import io.synod.response.NodeDescriptor;
+import io.synod.response.OmitsNull;
+import io.synod.response.Problem;
+import io.synod.response.RejoinStatus;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Constructor;
@@ -104,7 +104,7 @@ class RecordJsonTests {
 
     /** Finds the records that {@code openapi.json} describes. No code writes shapes and problems from them. */
     static Stream<Class<?>> answers() {
-        List<Class<?>> described = Stream.of("io.synod.answer", "io.synod.node")
+        List<Class<?>> described = Stream.of("io.synod.response", "io.synod.node")
                 .flatMap(name -> ReflectionSupport.streamAllClassesInPackage(name, Class::isRecord, _ -> true))
                 .filter(type -> type.isAnnotationPresent(JsonDoc.class) && type.getNestHost() != JsonSchemas.class
                         && !List.of(Problem.class, Conflict.class, NodeDescriptor.class).contains(type))

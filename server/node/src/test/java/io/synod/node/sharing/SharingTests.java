@@ -3,12 +3,12 @@ package io.synod.node.sharing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.answer.ResourceUse;
 import io.synod.cluster.key.Grant;
 import io.synod.cluster.key.HttpRole;
 import io.synod.node.access.Caller;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogPosition;
+import io.synod.response.ResourceUse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -35,7 +35,7 @@ public final class LocalCalls {
     }
 
     /**
-     * Makes a call, and returns its status and its answer or problem.
+     * Makes a call, and returns its status and its response or problem.
      *
      * @param arguments the members of the body, in the order of the entry's parameters; null for one that is absent
      */

@@ -1,9 +1,9 @@
 package io.synod.boot.endpoint;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A request and its answer in memory. One thread uses it. */
+/** A request and its response in memory. One thread uses it. */
 final class LocalExchange implements Exchange {
 
     private static final long ANSWER_BYTES_MAX = 16 << 20;
@@ -22,7 +22,7 @@ final class LocalExchange implements Exchange {
     private final String query;
     private final byte[] body;
     private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private final ByteArrayOutputStream answer = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream response = new ByteArrayOutputStream();
     private int status;
 
     LocalExchange(String method, String path, String query, byte[] body) {
@@ -33,7 +33,7 @@ final class LocalExchange implements Exchange {
     }
 
     byte[] answer() {
-        return answer.toByteArray();
+        return response.toByteArray();
     }
 
     @Override
@@ -89,10 +89,10 @@ final class LocalExchange implements Exchange {
     @Override
     public OutputStream begin(int newStatus, long length) {
         if (length > ANSWER_BYTES_MAX) {
-            throw ProblemException.badRequest("the answer has more than " + ANSWER_BYTES_MAX + " bytes; use HTTP");
+            throw ProblemException.badRequest("the response has more than " + ANSWER_BYTES_MAX + " bytes; use HTTP");
         }
         status = newStatus;
-        return answer;
+        return response;
     }
 
     @Override

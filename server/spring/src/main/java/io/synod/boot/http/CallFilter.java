@@ -1,11 +1,11 @@
 package io.synod.boot.http;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.http.Call;
 import io.synod.node.http.CallServer;
 import io.synod.node.http.Exchange;
 import io.synod.node.problem.ProblemException;
 import io.synod.node.reading.ReadParameters;
+import io.synod.response.ProblemType;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -82,7 +82,7 @@ public final class CallFilter implements Filter {
         try {
             server.serve(exchange);
         } catch (IOException e) {
-            // Tomcat logs any other failure, and closes the connection so that the answer does not seem whole.
+            // Tomcat logs any other failure, and closes the connection so that the response does not seem whole.
             if (!DisconnectedClientHelper.isClientDisconnectedException(e)) {
                 throw e;
             }

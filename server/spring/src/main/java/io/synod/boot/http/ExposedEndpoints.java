@@ -1,12 +1,12 @@
 package io.synod.boot.http;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.api.ErasureApi;
 import io.synod.node.api.OperatorApi;
 import io.synod.node.api.RetentionApi;
 import io.synod.node.http.Binding;
 import io.synod.node.http.Call;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.synod.boot.http;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.api.HealthProbes;
 import io.synod.node.http.Handler;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.util.Set;
 import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
@@ -20,7 +20,7 @@ record MainPortProbes(HealthEndpoint health) implements Handler {
     private static final Set<String> GROUPS = Set.of("liveness", "readiness", "member");
 
     @Override
-    public void answer(Request request) throws IOException {
+    public void respond(Request request) throws IOException {
         String name = request.text("group");
         HealthDescriptor group = GROUPS.contains(name) ? health.healthForPath(name) : null;
         if (group == null) {

@@ -7,7 +7,7 @@ import org.springframework.web.servlet.HandlerInterceptor;
 
 /**
  * Tells browsers that our pages run only our own scripts, speak only to this service, and stand in no other page.
- * {@link CallServer} adds the headers that every answer has.
+ * {@link CallServer} adds the headers that every response has.
  */
 public final class PageHeaders implements HandlerInterceptor {
 

@@ -1,6 +1,6 @@
 package io.synod.boot.http;
 
-import io.synod.answer.ProblemType;
+import io.synod.response.ProblemType;
 import java.net.URI;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

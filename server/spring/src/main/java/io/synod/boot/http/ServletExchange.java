@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.server.ServletServerHttpRequest;
 import org.springframework.web.util.WebUtils;
 
-/** A request and its answer in a servlet container. One thread uses it. */
+/** A request and its response in a servlet container. One thread uses it. */
 final class ServletExchange implements Exchange {
 
     private final HttpServletRequest request;

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param issuer the exact value of the claim {@code iss}
  * @param audience a value that the claim {@code aud} must have
  * @param claim the name of the claim with the role and the rights
- * @param subjects the words that subjects have beside those of their claim
- * @param resourceServer what stands before a slash in the words that are meant for this cluster; null if nothing does
+ * @param subjects the scopes that subjects have beside those of their claim
+ * @param resourceServer what stands before a slash in the scopes that are meant for this cluster; null if nothing does
  * @param keys how the provider's keys are reached
  */
 public record JwtSettings(String issuer, String audience, String claim, Map<String, List<String>> subjects,
@@ -86,13 +86,13 @@ public record JwtSettings(String issuer, String audience, String claim, Map<Stri
         Map<String, List<String>> subjects = new HashMap<>();
         for (String entry : properties.get(JWT_SUBJECTS)) {
             List<String> parts = List.of(entry.strip().split("\\s+", -1));
-            List<String> words = parts.subList(1, parts.size());
+            List<String> scopes = parts.subList(1, parts.size());
             try {
-                ClaimedRights.requireAllMeaningful(words);
+                ClaimedRights.requireAllMeaningful(scopes);
             } catch (IllegalArgumentException e) {
                 throw JWT_SUBJECTS.refuse(entry, "must be a subject and its rights; " + e.getMessage());
             }
-            if (subjects.put(parts.getFirst(), words) != null) {
+            if (subjects.put(parts.getFirst(), scopes) != null) {
                 throw JWT_SUBJECTS.refuse(entry, "another entry has that subject");
             }
         }

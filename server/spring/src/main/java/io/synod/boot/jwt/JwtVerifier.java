@@ -19,11 +19,11 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.JWTClaimsSetVerifier;
-import io.synod.answer.ProblemType;
 import io.synod.cluster.key.HttpToken;
 import io.synod.node.access.Caller;
 import io.synod.node.access.TokenVerifier;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.net.HttpURLConnection;
 import java.security.Key;
 import java.text.ParseException;
@@ -59,7 +59,7 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
     private static final String NAME_PREFIX = "jwt:";
 
     private final String claim;
-    private final TokenWords words;
+    private final TokenScopes scopes;
     private final InstantSource clock;
     private final ProviderKeys keys;
     private final JWSKeySelector<SecurityContext> selector;
@@ -84,7 +84,7 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
 
     JwtVerifier(JwtSettings settings, ProviderKeys keys, InstantSource clock) {
         this.claim = settings.claim();
-        this.words = new TokenWords(settings);
+        this.scopes = new TokenScopes(settings);
         this.clock = clock;
         this.keys = keys;
         this.selector =
@@ -129,7 +129,7 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
         Key key = requireSigner(jwt, wasAccepted);
         String name = NAME_PREFIX + claims.getSubject();
         try {
-            ClaimedRights rights = ClaimedRights.of(words.of(claims));
+            ClaimedRights rights = ClaimedRights.of(scopes.of(claims));
             return new Caller(name, rights.role(), rights.grant(),
                     () -> clock.instant().isBefore(expiry) && keys.has(key));
         } catch (IllegalArgumentException e) {
@@ -166,7 +166,7 @@ public final class JwtVerifier implements TokenVerifier, AutoCloseable {
         } catch (BadJOSEException e) {
             throw refused(e.getMessage() + " (iss must be " + JWT_ISSUER + ", and the time of nbf must have come)");
         }
-        if (!words.isForThisCluster(claims)) {
+        if (!scopes.isForThisCluster(claims)) {
             throw refused("its aud claim lacks the value of " + JWT_AUDIENCE + " (Keycloak needs an audience mapper,"
                     + " and Cognito a scope of " + JWT_RESOURCE_SERVER + ")");
         }

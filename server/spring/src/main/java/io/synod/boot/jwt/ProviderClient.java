@@ -104,11 +104,11 @@ record ProviderClient(JwtSettings settings, Duration timeout) {
         Future<HttpResponse<String>> pending = http.sendAsync(request,
                 BodyHandlers.limiting(BodyHandlers.ofString(), ANSWER_BYTES_MAX));
         try {
-            HttpResponse<String> answer = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            if (answer.statusCode() != HttpURLConnection.HTTP_OK) {
-                throw new IOException(url + " answers with the status " + answer.statusCode());
+            HttpResponse<String> response = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+                throw new IOException(url + " answers with the status " + response.statusCode());
             }
-            return JSONObjectUtils.parse(answer.body());
+            return JSONObjectUtils.parse(response.body());
         } catch (ParseException e) {
             throw new IOException(url + " answers with no JSON object", e);
         } catch (TimeoutException e) {

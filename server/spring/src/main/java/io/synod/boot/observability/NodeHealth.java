@@ -1,6 +1,5 @@
 package io.synod.boot.observability;
 
-import io.synod.answer.Sickness;
 import io.synod.cluster.key.KeyFollower;
 import io.synod.node.HealthWatch;
 import io.synod.node.access.TokenVerifier;
@@ -11,6 +10,7 @@ import io.synod.node.status.NodeViews;
 import io.synod.node.status.StoreProbe;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.seal.KeyRing;
+import io.synod.response.Sickness;
 import io.synod.runtime.loop.EventLoop;
 import io.synod.runtime.storage.StorageEngine;
 import io.synod.runtime.storage.StorageState;

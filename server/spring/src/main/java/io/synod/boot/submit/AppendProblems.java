@@ -1,7 +1,7 @@
 package io.synod.boot.submit;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import io.synod.submission.outcome.AppendOutcome;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.synod.node.access.Rights;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.node.schema.JsonErrors;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.LogId;
 import io.synod.protocol.stream.AtomicAppend;
@@ -46,7 +47,7 @@ public sealed interface PostedWrite {
         } catch (IllegalArgumentException e) {
             throw ProblemException.badRequest(e.getMessage() + ". Nothing is submitted.");
         } catch (JacksonException e) {
-            throw ProblemException.badRequest("The body is no JSON: " + e.getOriginalMessage());
+            throw ProblemException.badRequest("The body cannot be read as JSON: " + JsonErrors.causeOf(e) + ".");
         }
     }
 

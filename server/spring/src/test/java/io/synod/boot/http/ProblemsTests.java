@@ -2,8 +2,8 @@ package io.synod.boot.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpStatus;

@@ -67,8 +67,8 @@ class ClaimedRightsTests {
             synod:all write:stream:a           | remove it
             """)
     void aRoleWithoutNamesAndAllNamesWithoutARoleAreRefusedWithTheirReplacement(String claim, String replacement) {
-        List<String> words = List.of(claim.split(" ", -1));
-        for (List<String> order : List.of(words, words.reversed())) {
+        List<String> scopes = List.of(claim.split(" ", -1));
+        for (List<String> order : List.of(scopes, scopes.reversed())) {
             assertThatIllegalArgumentException().isThrownBy(() -> ClaimedRights.of(order))
                     .withMessageContainingAll("replace it by", replacement);
         }
@@ -78,17 +78,17 @@ class ClaimedRightsTests {
     void everySetOfWordsAllowsExactlyWhatItsWordsAllowAlone() {
         List<String> all = List.of("synod:all:reader", "synod:all:submitter", "synod:all:operator", "read:stream:a",
                 "write:stream:b", "erase:stream:a", "write:object:a", "skip:lock:b", "write:consumer:a");
-        assertThat(all.stream().map(word -> allowed(List.of(word)))).doesNotHaveDuplicates();
+        assertThat(all.stream().map(scope -> allowed(List.of(scope)))).doesNotHaveDuplicates();
         for (int set = 1; set < 1 << all.size(); set++) {
-            List<String> words = BitSet.valueOf(new long[] {set}).stream().mapToObj(all::get).toList();
+            List<String> scopes = BitSet.valueOf(new long[] {set}).stream().mapToObj(all::get).toList();
             Set<String> sum = new TreeSet<>();
-            words.forEach(word -> sum.addAll(allowed(List.of(word))));
-            assertThat(allowed(words)).as("%s", words).isEqualTo(sum);
+            scopes.forEach(scope -> sum.addAll(allowed(List.of(scope))));
+            assertThat(allowed(scopes)).as("%s", scopes).isEqualTo(sum);
         }
     }
 
-    private static Set<String> allowed(List<String> words) {
-        ClaimedRights rights = ClaimedRights.of(words);
+    private static Set<String> allowed(List<String> scopes) {
+        ClaimedRights rights = ClaimedRights.of(scopes);
         Set<String> allowed = new TreeSet<>();
         Map.of(Grant.Access.READ, HttpRole.READER, Grant.Access.WRITE, HttpRole.SUBMITTER, Grant.Access.OPERATE,
                 HttpRole.OPERATOR).forEach((access, role) -> {
@@ -110,7 +110,7 @@ class ClaimedRightsTests {
     }
 
     private static ClaimedRights read(String json, String claim) throws ParseException {
-        return ClaimedRights.of(new TokenWords(new JwtSettings("http://localhost", "synod", claim, Map.of(), null,
+        return ClaimedRights.of(new TokenScopes(new JwtSettings("http://localhost", "synod", claim, Map.of(), null,
                 new JwtSettings.KeySource(null, null, null)))
                 .of(new JWTClaimsSet.Builder(JWTClaimsSet.parse(json)).audience("synod").subject("ada").build()));
     }

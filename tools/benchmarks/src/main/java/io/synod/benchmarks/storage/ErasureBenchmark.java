@@ -126,11 +126,11 @@ public final class ErasureBenchmark extends TestbedBenchmark {
         }
     }
 
-    private static JsonNode body(JsonCalls.Answer answer) throws IOException {
-        if (!answer.isOk()) {
-            throw new IOException("the member refuses: " + answer.problem());
+    private static JsonNode body(JsonCalls.Response response) throws IOException {
+        if (!response.isOk()) {
+            throw new IOException("the member refuses: " + response.problem());
         }
-        return answer.body();
+        return response.body();
     }
 
     /**

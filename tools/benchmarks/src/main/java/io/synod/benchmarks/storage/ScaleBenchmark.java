@@ -191,11 +191,11 @@ public final class ScaleBenchmark extends TestbedBenchmark {
     }
 
     private static boolean isIndexed(BenchCluster cluster) throws IOException {
-        JsonCalls.Answer answer = get(cluster, REPLICA, "/api/streams?limit=1");
-        if (!answer.isOk() && answer.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
-            throw new IOException(REPLICA + " lists no streams: " + answer.problem());
+        JsonCalls.Response response = get(cluster, REPLICA, "/api/streams?limit=1");
+        if (!response.isOk() && response.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
+            throw new IOException(REPLICA + " lists no streams: " + response.problem());
         }
-        return answer.isOk();
+        return response.isOk();
     }
 
     private static LearnerView learner(BenchCluster cluster, String service) throws IOException {
@@ -206,7 +206,7 @@ public final class ScaleBenchmark extends TestbedBenchmark {
         return learner;
     }
 
-    private static JsonCalls.Answer get(BenchCluster cluster, String service, String path) throws IOException {
+    private static JsonCalls.Response get(BenchCluster cluster, String service, String path) throws IOException {
         return new JsonCalls(service, PeerAddress.parse(cluster.http(service)), ServiceCalls.plain())
                 .get(path, ANSWER_MAX);
     }

@@ -1,6 +1,5 @@
 package io.synod.simulation.owner;
 
-import io.synod.answer.ConsumerOwnership;
 import io.synod.internal.read.ConsumerClient;
 import io.synod.internal.read.ConsumerReply;
 import io.synod.internal.read.learner.ConsumerAction;
@@ -18,6 +17,7 @@ import io.synod.node.policy.ownership.OwnerCalls;
 import io.synod.node.reading.StreamChecks;
 import io.synod.protocol.Ids;
 import io.synod.protocol.LogPosition;
+import io.synod.response.ConsumerOwnership;
 import io.synod.simulation.call.ClientHost;
 import io.synod.simulation.call.Reads;
 import io.synod.simulation.call.Writes;

@@ -3,11 +3,11 @@ package io.synod.simulation.cluster;
 import static io.synod.simulation.cluster.DirectedRun.MILLIS;
 import static java.util.Objects.requireNonNull;
 
-import io.synod.answer.Sickness;
 import io.synod.health.MemberHealth;
 import io.synod.health.UnheardMembers;
 import io.synod.proposer.ProposerView;
 import io.synod.protocol.ClusterLayout;
+import io.synod.response.Sickness;
 import io.synod.runtime.loop.SimulatedPauses;
 import io.synod.simulation.CalmOptions;
 import io.synod.simulation.node.HostedRoles;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A retry is recognized at each door after the log's table has forgotten its key (rule U6). */
+/** A retry is recognized at each interface after the log's table has forgotten its key (rule U6). */
 @Tag(Tags.API)
 @Timeout(300)
 class OldKeysIT {

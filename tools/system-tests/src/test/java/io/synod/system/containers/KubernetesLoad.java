@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * An application in a namespace of its own, which writes numbered values through two doors: by datagrams, as the Java
- * library does, and by HTTP without any retry. With TLS, the second door is one connection by URL: to the service
- * {@code synod-api} if the chart has made the certificate, and otherwise to the pod {@code synod-1}.
+ * An application in a namespace of its own, which writes numbered values through two interfaces: by datagrams, as the
+ * Java library does, and by HTTP without any retry. With TLS, the second interface is one connection by URL: to the
+ * service {@code synod-api} if the chart has made the certificate, and otherwise to the pod {@code synod-1}.
  */
 final class KubernetesLoad implements AutoCloseable {
 
@@ -106,17 +106,17 @@ final class KubernetesLoad implements AutoCloseable {
         return own;
     }
 
-    /** Requires that both doors go on, and that the log has every value that was acknowledged. */
+    /** Requires that both interfaces go on, and that the log has every value that was acknowledged. */
     void requireNothingLost() {
         awaitProgress();
         Set<String> acknowledged = acknowledged();
         assertThat(logged()).containsAll(acknowledged);
     }
 
-    /** Waits until both doors have acknowledged more values. */
+    /** Waits until both interfaces have acknowledged more values. */
     void awaitProgress() {
-        for (String door : List.of("udp", "http")) {
-            String count = "$(kubectl exec load -- grep -c . /tmp/" + door + ")";
+        for (String transport : List.of("udp", "http")) {
+            String count = "$(kubectl exec load -- grep -c . /tmp/" + transport + ")";
             own.await("(( " + count + " > 10 + " + own.run("echo " + count).strip() + " ))");
         }
     }
@@ -126,7 +126,7 @@ final class KubernetesLoad implements AutoCloseable {
         return values(own.run("kubectl exec load -- sh -c 'head -q -n -1 /tmp/udp /tmp/http'"));
     }
 
-    /** Returns what the doors have said about requests that failed. */
+    /** Returns what the interfaces have said about requests that failed. */
     String failures() {
         return own.run("kubectl exec load -- tail -n +" + (noticesOfTheStart + 1) + " /tmp/failed");
     }

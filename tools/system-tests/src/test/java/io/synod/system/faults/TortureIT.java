@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Faults of every kind while every door is used, and the whole history judged by the model of the promises. */
+/** Faults of every kind while every interface is used, and the whole history judged by the model of the promises. */
 @Tag(Tags.FAULTS)
 @Isolated("its load takes the processors")
 class TortureIT {
@@ -30,7 +30,7 @@ class TortureIT {
     @TempDir
     private Path directory;
 
-    /** Replicas are the shape with the fewest processes that has all doors. */
+    /** Replicas are the shape with the fewest processes that has all workloads. */
     @Test
     @Tag(Tags.SLOW)
     void nothingIsLostOrDoubledWithASeedThatIsAlwaysTheSame() throws Exception {
@@ -55,8 +55,8 @@ class TortureIT {
                 .containsPattern("lock +[1-9]").containsPattern("erasures +[1-9]")
                 .containsPattern("every learner .* [1-9][0-9,]* read as erased");
         assertThat(result.out()).containsPattern("url writes +[1-9][0-9,]* acknowledged");
-        for (String door : List.of("reads", "follows", "updates", "consumer", "register", "lock", "starts")) {
-            assertThat(result.out()).containsPattern("url " + door + " +[1-9]");
+        for (String workload : List.of("reads", "follows", "updates", "consumer", "register", "lock", "starts")) {
+            assertThat(result.out()).containsPattern("url " + workload + " +[1-9]");
         }
         for (Client client : Client.values()) {
             boolean takesPart = !shape.equals("embedded") && client.obstacle(Synod.root()) == null;

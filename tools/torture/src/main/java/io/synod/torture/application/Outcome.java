@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Outcome(Kind kind, @Nullable String log, Place place, String why) {
 
-    /** The kinds of answers, which are the same for every door. */
+    /** The kinds of answers, which are the same for every workload. */
     public enum Kind {
         ACKNOWLEDGED,
         /** A condition has failed, and nothing was written. */

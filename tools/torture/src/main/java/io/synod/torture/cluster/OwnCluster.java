@@ -1,6 +1,5 @@
 package io.synod.torture.cluster;
 
-import io.synod.answer.Members;
 import io.synod.cli.cluster.ClusterPlan;
 import io.synod.cli.cluster.ClusterProcesses;
 import io.synod.cli.cluster.DataDirectory;
@@ -24,6 +23,7 @@ import io.synod.protocol.NodeType;
 import io.synod.protocol.Quorums;
 import io.synod.protocol.RoleType;
 import io.synod.protocol.membership.Continuation;
+import io.synod.response.Members;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -302,8 +302,8 @@ public final class OwnCluster implements AutoCloseable {
 
     /** Returns a process's answer at a path of its HTTP port; null if the process is silent or reports an error. */
     public @Nullable JsonNode get(ServiceName service, String path) {
-        JsonCalls.Answer answer = http.get(httpPort(service), path);
-        return answer != null && answer.isOk() ? answer.body() : null;
+        JsonCalls.Response response = http.get(httpPort(service), path);
+        return response != null && response.isOk() ? response.body() : null;
     }
 
     /** Returns the process whose proposer leads; null if none says so. */

@@ -1,12 +1,12 @@
 package io.synod.torture.operator;
 
-import io.synod.answer.HistoryStatus;
 import io.synod.cli.cluster.ServiceName;
 import io.synod.cli.shared.Pause;
 import io.synod.cli.status.ClusterState;
 import io.synod.cli.status.ServiceState;
 import io.synod.protocol.NodeType;
 import io.synod.protocol.RoleType;
+import io.synod.response.HistoryStatus;
 import io.synod.torture.cluster.ClusterShape;
 import io.synod.torture.cluster.Hosts;
 import java.io.IOException;

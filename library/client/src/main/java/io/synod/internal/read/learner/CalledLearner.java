@@ -1,6 +1,5 @@
 package io.synod.internal.read.learner;
 
-import io.synod.answer.ErasureList;
 import io.synod.cluster.http.Endpoint;
 import io.synod.cluster.http.Endpoint.Body;
 import io.synod.cluster.http.HttpStreamCalls;
@@ -16,6 +15,7 @@ import io.synod.read.LogEnd;
 import io.synod.read.LogPage;
 import io.synod.read.PageRequest;
 import io.synod.read.ReadRequest;
+import io.synod.response.ErasureList;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -79,11 +79,11 @@ public abstract class CalledLearner implements LearnerCalls {
         return value == null ? "" : "&" + name + "=" + encode(value.toString());
     }
 
-    protected static <T> T whole(@Nullable T answer) throws IOException {
-        if (answer == null) {
-            throw new IOException("its answer is cut short");
+    protected static <T> T whole(@Nullable T response) throws IOException {
+        if (response == null) {
+            throw new IOException("its response is cut short");
         }
-        return answer;
+        return response;
     }
 
     @Override
@@ -124,8 +124,8 @@ public abstract class CalledLearner implements LearnerCalls {
                 page.get("inherited", Long.class).intValue(), page.find("stale", String.class));
     }
 
-    private ErasureState erasureOf(ServiceCalls.Answer answer) throws IOException {
-        return ErasureState.parse(bodyOf(answer));
+    private ErasureState erasureOf(ServiceCalls.Response response) throws IOException {
+        return ErasureState.parse(bodyOf(response));
     }
 
     @Override
@@ -136,7 +136,7 @@ public abstract class CalledLearner implements LearnerCalls {
     }
 
     /** Makes a call that is not repeated, and that takes no longer than the given time. */
-    protected ServiceCalls.Answer callOnce(String path, @Nullable String json, Duration wait)
+    protected ServiceCalls.Response callOnce(String path, @Nullable String json, Duration wait)
             throws IOException, InterruptedException {
         return endpoint.call(path, json, wait);
     }
@@ -145,11 +145,11 @@ public abstract class CalledLearner implements LearnerCalls {
         return bodyOf(endpoint.call(target, null, ANSWER_MAX));
     }
 
-    protected byte[] bodyOf(ServiceCalls.Answer answer) throws LearnerException {
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
-            throw refusalOf(answer.status(), answer.body());
+    protected byte[] bodyOf(ServiceCalls.Response response) throws LearnerException {
+        if (response.status() != HttpURLConnection.HTTP_OK) {
+            throw refusalOf(response.status(), response.body());
         }
-        return answer.body();
+        return response.body();
     }
 
     protected LearnerException refusalOf(int status, byte[] body) {
@@ -179,10 +179,10 @@ public abstract class CalledLearner implements LearnerCalls {
 
     @Override
     public LogId loadSnapshot(String name, long instance, OutputStream into) throws IOException {
-        Endpoint.Reply answer = endpoint.download(pathOf(name, "" + instance), into, STATE_MAX);
-        String log = answer.headers().apply(LOG);
-        if (answer.status() != HttpURLConnection.HTTP_OK || !log.matches("[0-9a-f]{16}")) {
-            throw new IOException(endpoint + " answers " + answer.status() + " to the request for a snapshot");
+        Endpoint.Reply response = endpoint.download(pathOf(name, "" + instance), into, STATE_MAX);
+        String log = response.headers().apply(LOG);
+        if (response.status() != HttpURLConnection.HTTP_OK || !log.matches("[0-9a-f]{16}")) {
+            throw new IOException(endpoint + " answers " + response.status() + " to the request for a snapshot");
         }
         return new LogId(Long.parseUnsignedLong(log, 16));
     }
@@ -203,19 +203,19 @@ public abstract class CalledLearner implements LearnerCalls {
     @Override
     public void storeSnapshot(String name, LogId log, long instance, Body state)
             throws IOException, InterruptedException {
-        Endpoint.Reply answer = endpoint.send("PUT", pathOf(name, "" + instance), Map.of(LOG, log.toString()), state,
+        Endpoint.Reply response = endpoint.send("PUT", pathOf(name, "" + instance), Map.of(LOG, log.toString()), state,
                 ANSWER_MAX.plusSeconds(state.bytes() / UPLOADED_BYTES_A_SECOND_MIN));
-        int status = answer.status();
+        int status = response.status();
         if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_CREATED) {
-            throw new IOException(HttpStreamCalls.refusal(status, answer.body()));
+            throw new IOException(HttpStreamCalls.refusal(status, response.body()));
         }
     }
 
     @Override
     public String howToStore(String name, String text) throws IOException {
-        ServiceCalls.Answer answer = endpoint.call("/api/position", null, ANSWER_MAX);
-        String last = answer.status() == HttpURLConnection.HTTP_OK
-                ? JsonObject.parse(answer.body()).get("instance", Long.class).toString() : "LAST-INSTANCE";
+        ServiceCalls.Response response = endpoint.call("/api/position", null, ANSWER_MAX);
+        String last = response.status() == HttpURLConnection.HTTP_OK
+                ? JsonObject.parse(response.body()).get("instance", Long.class).toString() : "LAST-INSTANCE";
         return "echo " + text + " | curl -fsS -T - '" + endpoint.uri(pathOf(name, last)) + "'";
     }
 

@@ -1,10 +1,10 @@
 package io.synod.internal.read.learner;
 
-import io.synod.answer.ConsumerOwnership;
 import io.synod.cluster.http.JsonObject;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
+import io.synod.response.ConsumerOwnership;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the requests about one consumer, and reads their answers. */
+/** Writes the requests about one consumer, and reads their responses. */
 public final class ConsumerMessages {
 
     private static final String PATH = "/api/consumers/";
@@ -78,7 +78,7 @@ public final class ConsumerMessages {
                 placeOf(json.find("origin", String.class)), placeOf(json.find("skipped", String.class)), parked, due);
     }
 
-    /** Reads the answer of a learner in this process. */
+    /** Reads the response of a learner in this process. */
     public static ConsumerView viewOf(ConsumerOwnership answer) throws IOException {
         List<LogPosition> parked = new ArrayList<>();
         List<LogPosition> due = new ArrayList<>();
@@ -96,7 +96,7 @@ public final class ConsumerMessages {
     private static LogPosition placeOf(@Nullable String text) throws IOException {
         LogPosition position = text == null ? LogPosition.NOWHERE : LogPosition.parse(text);
         if (position == null) {
-            throw new IOException("its answer has a malformed position");
+            throw new IOException("its response has a malformed position");
         }
         return position;
     }

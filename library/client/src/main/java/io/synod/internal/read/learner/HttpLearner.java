@@ -55,37 +55,37 @@ public final class HttpLearner extends CalledLearner {
     }
 
     /** Asks for a page of what this learner has, which needs no quorum. */
-    private ServiceCalls.Answer localPage(String query) throws IOException {
+    private ServiceCalls.Response localPage(String query) throws IOException {
         return endpoint.call("/api/values?" + query + "&linearizable=false", null, ANSWER_MAX);
     }
 
     @Override
     public Newest newestSnapshot(String name) throws IOException, InterruptedException {
-        Endpoint.Reply answer =
+        Endpoint.Reply response =
                 endpoint.send("HEAD", pathOf(name, "latest"), Map.of(), Endpoint.Body.NONE, ANSWER_MAX);
-        return switch (answer.status()) {
-            case HttpURLConnection.HTTP_OK -> new Newest.Has(instanceOf(answer),
-                    Duration.between(time(answer, "Last-Modified"), time(answer, "Date")));
+        return switch (response.status()) {
+            case HttpURLConnection.HTTP_OK -> new Newest.Has(instanceOf(response),
+                    Duration.between(time(response, "Last-Modified"), time(response, "Date")));
             case HttpURLConnection.HTTP_NOT_FOUND -> new Newest.None();
             case HttpURLConnection.HTTP_CONFLICT -> new Newest.KeepsNothing();
             case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN -> throw new Failure(
                     address + " gives no snapshots, because the token of the cluster "
                             + "file (synod.token-file) is missing or was refused");
-            default -> throw refusalOf(answer.status(), answer.body());
+            default -> throw refusalOf(response.status(), response.body());
         };
     }
 
-    private static long instanceOf(Endpoint.Reply answer) throws IOException {
+    private static long instanceOf(Endpoint.Reply response) throws IOException {
         try {
-            return Long.parseLong(answer.headers().apply("Synod-Instance"));
+            return Long.parseLong(response.headers().apply("Synod-Instance"));
         } catch (NumberFormatException e) {
-            throw new IOException("its answer names no instance", e);
+            throw new IOException("its response names no instance", e);
         }
     }
 
-    private static Instant time(Endpoint.Reply answer, String header) throws IOException {
+    private static Instant time(Endpoint.Reply response, String header) throws IOException {
         try {
-            return DateTimeFormatter.RFC_1123_DATE_TIME.parse(answer.headers().apply(header), Instant::from);
+            return DateTimeFormatter.RFC_1123_DATE_TIME.parse(response.headers().apply(header), Instant::from);
         } catch (DateTimeParseException e) {
             throw new IOException(header + ": " + e.getMessage(), e);
         }

@@ -1,6 +1,5 @@
 package io.synod.internal.read.learner;
 
-import io.synod.answer.ErasureList;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.ProtocolLimits;
@@ -11,6 +10,7 @@ import io.synod.read.LogPage;
 import io.synod.read.PageRequest;
 import io.synod.read.ReadRequest;
 import io.synod.read.ReadStart;
+import io.synod.response.ErasureList;
 import io.synod.submission.StreamCalls;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.synod.internal.read.learner;
 
-import io.synod.answer.Problem;
-import io.synod.answer.ProblemType;
 import io.synod.internal.read.learner.LearnerFault.Kind;
+import io.synod.response.Problem;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -34,7 +34,7 @@ public final class WebSocketHandshake {
     private static final int INTERIM_ANSWERS_MAX = 10;
     private static final int TEXT_BYTES_MAX = 16 << 10;
 
-    /** The beginning of an answer. The names of its headers are in lower case. */
+    /** The beginning of a response. The names of its headers are in lower case. */
     private record Head(int status, Map<String, String> headers) {}
 
     /** Makes the connections that carry WebSockets. */
@@ -184,7 +184,7 @@ public final class WebSocketHandshake {
     private static Head head(InputStream in) throws IOException {
         String status = line(in);
         if (!status.matches("HTTP/1\\.\\d \\d{3}( .*)?")) {
-            throw new ProtocolException("its answer is not HTTP");
+            throw new ProtocolException("its response is not HTTP");
         }
         Map<String, String> headers = new HashMap<>();
         String name = "";
@@ -201,10 +201,10 @@ public final class WebSocketHandshake {
                 name = line.substring(0, colon).toLowerCase(Locale.ROOT);
                 headers.merge(name, line.substring(colon + 1).strip(), (earlier, later) -> earlier + "," + later);
             } else {
-                throw new ProtocolException("a header of its answer has no name");
+                throw new ProtocolException("a header of its response has no name");
             }
         }
-        throw new ProtocolException("its answer has more than " + HEADERS_MAX + " headers");
+        throw new ProtocolException("its response has more than " + HEADERS_MAX + " headers");
     }
 
     /** Reads byte by byte, because the first frames may follow at once and must stay in the socket. */
@@ -212,7 +212,7 @@ public final class WebSocketHandshake {
         StringBuilder line = new StringBuilder();
         for (int next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0 || line.length() == TEXT_BYTES_MAX) {
-                throw new EOFException("a line of its answer does not end");
+                throw new EOFException("a line of its response does not end");
             }
             line.append((char) next);
         }

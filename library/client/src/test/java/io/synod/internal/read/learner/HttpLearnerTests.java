@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.synod.answer.ProblemType;
 import io.synod.cluster.http.JsonObject;
 import io.synod.cluster.http.ServiceCalls;
 import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.ProtocolLimits;
 import io.synod.read.LogEnd;
+import io.synod.response.ProblemType;
 import io.synod.udp.address.PeerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -72,7 +72,7 @@ class HttpLearnerTests {
             "{\"logId\":\"00000000000000ab\",\"lastInstance\":9}{}", "{\"logId\":\"00000000000000ab\",\"values\":[",
             "{\"logId\":\"00000000000000ab\",\"lastInstance\":\"9\"}", "{\"logId\":\"unknown\",\"lastInstance\":9}"})
     void anAnswerThatIsNoWholePageIsAFailedCall(String json) {
-        assertThatIOException().isThrownBy(answering(200, json)::end).withMessageStartingWith("its answer ");
+        assertThatIOException().isThrownBy(answering(200, json)::end).withMessageStartingWith("its response ");
     }
 
     @Test

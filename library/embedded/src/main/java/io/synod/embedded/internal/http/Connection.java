@@ -104,8 +104,8 @@ final class Connection {
     }
 
     /**
-     * Reads what the caller still sends after the answer. To close with unread bytes would reset the connection, and
-     * lose the answer.
+     * Reads what the caller still sends after the response. To close with unread bytes would reset the connection, and
+     * lose the response.
      */
     void end() throws IOException {
         out.flush();

@@ -35,7 +35,7 @@ final class InProcessCall extends HttpURLConnection {
         this.dialer = dialer;
     }
 
-    /** Sends the request and reads the head of the answer, unless that is done already. */
+    /** Sends the request and reads the head of the response, unless that is done already. */
     @Override
     public void connect() throws IOException {
         if (connected) {
@@ -59,7 +59,7 @@ final class InProcessCall extends HttpURLConnection {
         connected = true;
     }
 
-    /** Only {@link SocketExchange} writes these answers, so their form is not checked. */
+    /** Only {@link SocketExchange} writes these responses, so their form is not checked. */
     private void readHead(InputStream in) throws IOException {
         responseCode = Integer.parseInt(RequestHead.line(in, LINE_BYTES_MAX).split(" ", -1)[1]);
         for (String line = RequestHead.line(in, LINE_BYTES_MAX); !line.isEmpty(); line =
@@ -67,7 +67,7 @@ final class InProcessCall extends HttpURLConnection {
             int colon = line.indexOf(':');
             headers.put(line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
         }
-        // The body of an answer is framed as the body of a request is.
+        // The body of a response is framed as the body of a request is.
         body = new RequestBody(new RequestHead(method, url.getFile(), url.getPath(), headers, false), in);
     }
 

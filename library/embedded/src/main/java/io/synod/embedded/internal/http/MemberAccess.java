@@ -16,7 +16,7 @@ import io.synod.udp.address.PeerAddress;
 
 /**
  * Reads from a member's properties who may call the member. A member beyond the loopback that has a cluster key and no
- * tokens answers only the probes of health, and the calls of other learners, whose answers the key seals. Such a
+ * tokens answers only the probes of health, and the calls of other learners, whose responses the key seals. Such a
  * member needs no TLS, unless it sends a token.
  */
 final class MemberAccess {

@@ -1,7 +1,7 @@
 package io.synod.embedded.internal.http;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package io.synod.embedded.internal.http;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.http.Call;
 import io.synod.node.http.Exchange;
 import io.synod.node.http.HttpDates;
 import io.synod.node.http.Request;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A request and its answer on a connection of the member's port. One thread uses it. */
+/** A request and its response on a connection of the member's port. One thread uses it. */
 final class SocketExchange implements Exchange {
 
     private static final byte[] LINE_END = {'\r', '\n'};
@@ -30,7 +30,7 @@ final class SocketExchange implements Exchange {
     private final Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private RequestHead head = new RequestHead("", "", "", Map.of(), false);
     private InputStream body = InputStream.nullInputStream();
-    /** The status of the answer, once it has begun. */
+    /** The status of the response, once it has begun. */
     private int status;
     private boolean chunked;
 
@@ -137,7 +137,7 @@ final class SocketExchange implements Exchange {
 
                 @Override
                 public void close() {
-                    // The port ends the connection, once it knows whether the answer is whole.
+                    // The port ends the connection, once it knows whether the response is whole.
                 }
             };
         }
@@ -197,7 +197,7 @@ final class SocketExchange implements Exchange {
         writeHead(SWITCHING_PROTOCOLS).flush();
     }
 
-    /** Completes an answer that was written without a failure. */
+    /** Completes a response that was written without a failure. */
     void finish() throws IOException {
         if (chunked) {
             write("0\r\n\r\n");

@@ -1,8 +1,5 @@
 package io.synod.node.learner.call;
 
-import io.synod.answer.BackupFile;
-import io.synod.answer.BackupManifest;
-import io.synod.answer.ProblemType;
 import io.synod.backup.BackupLayout;
 import io.synod.backup.FileSum;
 import io.synod.file.StoreFiles;
@@ -17,6 +14,9 @@ import io.synod.node.learner.storage.StoreCopies;
 import io.synod.node.learner.storage.StoreCopy;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.InstanceRanges;
+import io.synod.response.BackupFile;
+import io.synod.response.BackupManifest;
+import io.synod.response.ProblemType;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.ResourceExhaustedException;
 import java.io.IOException;

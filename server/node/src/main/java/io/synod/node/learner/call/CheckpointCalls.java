@@ -1,7 +1,5 @@
 package io.synod.node.learner.call;
 
-import io.synod.answer.CheckpointInfo;
-import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.logging.Logger;
@@ -14,6 +12,8 @@ import io.synod.node.learner.storage.LearnerStore;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.response.CheckpointInfo;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

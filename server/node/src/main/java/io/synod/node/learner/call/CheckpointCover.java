@@ -1,7 +1,5 @@
 package io.synod.node.learner.call;
 
-import io.synod.answer.CheckpointInfo;
-import io.synod.answer.ProblemType;
 import io.synod.node.learner.checkpoint.Checkpoints;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.peer.PeerCalls;
@@ -9,6 +7,8 @@ import io.synod.node.learner.peer.PeerSource;
 import io.synod.node.policy.exchange.CheckpointExchange.Offer;
 import io.synod.node.policy.retention.DropGuard;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.CheckpointInfo;
+import io.synod.response.ProblemType;
 import io.synod.submission.concurrent.HedgedCalls;
 import java.io.IOException;
 import java.net.URI;

@@ -1,7 +1,5 @@
 package io.synod.node.learner.call;
 
-import io.synod.answer.ConsumerOwnership;
-import io.synod.answer.ProblemType;
 import io.synod.learner.session.ConsumerState;
 import io.synod.learner.session.StreamTable;
 import io.synod.learner.state.LogState;
@@ -14,6 +12,8 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Levels;
 import io.synod.protocol.stream.AtomicAppend;
 import io.synod.protocol.stream.ConsumerFault;
+import io.synod.response.ConsumerOwnership;
+import io.synod.response.ProblemType;
 import io.synod.runtime.thread.Scheduler;
 import java.util.List;
 import java.util.Objects;

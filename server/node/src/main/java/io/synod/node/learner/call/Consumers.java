@@ -1,11 +1,5 @@
 package io.synod.node.learner.call;
 
-import io.synod.answer.CheckpointRisk;
-import io.synod.answer.ConsumerFailure;
-import io.synod.answer.ConsumerList;
-import io.synod.answer.ConsumerOwnership;
-import io.synod.answer.ConsumerStatus;
-import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.Learner;
 import io.synod.learner.session.ConsumerState;
@@ -21,6 +15,12 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.protocol.stream.PseudoConsumers;
+import io.synod.response.CheckpointRisk;
+import io.synod.response.ConsumerFailure;
+import io.synod.response.ConsumerList;
+import io.synod.response.ConsumerOwnership;
+import io.synod.response.ConsumerStatus;
+import io.synod.response.ProblemType;
 import io.synod.retention.Retention;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.loop.LoopUnavailableException;

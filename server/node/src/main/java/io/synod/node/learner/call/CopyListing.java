@@ -1,9 +1,9 @@
 package io.synod.node.learner.call;
 
-import io.synod.answer.BackupFile;
 import io.synod.backup.FileSum;
 import io.synod.logging.ProgressLog;
 import io.synod.node.learner.call.CheckedFiles.Checked;
+import io.synod.response.BackupFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package io.synod.node.learner.call;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.Learner;
 import io.synod.learner.output.ErasureOutcome;
 import io.synod.learner.view.ErasureProgress;
@@ -8,6 +7,7 @@ import io.synod.node.learner.peer.DurablePeers;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.LogId;
 import io.synod.protocol.entry.LogEntry;
+import io.synod.response.ProblemType;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.loop.LoopUnavailableException;
 import io.synod.runtime.thread.Scheduler;

@@ -1,9 +1,6 @@
 package io.synod.node.learner.call;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.synod.answer.ConsumerFailure;
-import io.synod.answer.ConsumerOwnership;
-import io.synod.answer.ConsumerStatus;
 import io.synod.cluster.key.HttpToken;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.PositionGoneException;
@@ -15,6 +12,9 @@ import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.ConsumerFault;
 import io.synod.protocol.stream.LabeledValue;
+import io.synod.response.ConsumerFailure;
+import io.synod.response.ConsumerOwnership;
+import io.synod.response.ConsumerStatus;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;

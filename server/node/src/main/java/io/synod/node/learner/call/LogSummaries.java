@@ -1,9 +1,6 @@
 package io.synod.node.learner.call;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.synod.answer.CheckpointRisk;
-import io.synod.answer.ConsumerStatus;
-import io.synod.answer.LogSummary;
 import io.synod.cluster.RetentionLimits;
 import io.synod.health.ConsumerHealth;
 import io.synod.learner.state.LogState;
@@ -17,6 +14,9 @@ import io.synod.node.policy.retention.LogExtent;
 import io.synod.protocol.ChosenLimits;
 import io.synod.protocol.ChosenLimits.Kind;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.response.CheckpointRisk;
+import io.synod.response.ConsumerStatus;
+import io.synod.response.LogSummary;
 import io.synod.retention.Retention;
 import io.synod.runtime.storage.StorageState;
 import io.synod.runtime.thread.ScheduledThread;

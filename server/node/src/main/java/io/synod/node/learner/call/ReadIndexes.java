@@ -1,12 +1,12 @@
 package io.synod.node.learner.call;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.synod.answer.ProblemType;
 import io.synod.learner.Learner;
 import io.synod.learner.output.ReadIndex;
 import io.synod.learner.view.ReadWait;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import io.synod.role.Invariant;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.loop.LoopUnavailableException;

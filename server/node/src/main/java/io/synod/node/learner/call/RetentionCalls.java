@@ -1,7 +1,5 @@
 package io.synod.node.learner.call;
 
-import io.synod.answer.ProblemType;
-import io.synod.answer.RetentionStatus;
 import io.synod.cluster.RetentionLimits;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.LogSearch;
@@ -10,6 +8,8 @@ import io.synod.node.policy.retention.LogExtent;
 import io.synod.node.problem.ProblemException;
 import io.synod.protocol.ClusterRetention;
 import io.synod.protocol.Levels;
+import io.synod.response.ProblemType;
+import io.synod.response.RetentionStatus;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.thread.Scheduler;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.synod.node.learner.call;
 
-import io.synod.answer.ProblemType;
-import io.synod.answer.TrimResult;
 import io.synod.learner.Learner;
 import io.synod.learner.output.TrimOutcome;
 import io.synod.logging.Logger;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
+import io.synod.response.TrimResult;
 import io.synod.runtime.loop.Loop;
 import io.synod.runtime.loop.LoopUnavailableException;
 import io.synod.runtime.thread.Scheduler;

@@ -1,9 +1,9 @@
 package io.synod.node.learner.checkpoint;
 
-import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.List;

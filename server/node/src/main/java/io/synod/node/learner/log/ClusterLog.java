@@ -9,8 +9,8 @@ import io.synod.protocol.stream.StreamFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps readers from taking this learner's part of the log for all that the cluster has. Every door asks here, and no
- * answer waits for a peer. Thread-safe.
+ * Keeps readers from taking this learner's part of the log for all that the cluster has. Every interface asks here, and
+ * no answer waits for a peer. Thread-safe.
  */
 public record ClusterLog(DeliveredLog log) {
 

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Brings a checkpoint from a peer into this learner's store. Every answer must be of this learner's log, because the
+ * Brings a checkpoint from a peer into this learner's store. Every response must be of this learner's log, because the
  * peer may change to another log between two calls. Thread-safe.
  */
 public record CheckpointTransfers(CheckpointStore target) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * A learner's answer to {@code GET /peer/holding}.
+ * A learner's response to {@code GET /peer/holding}.
  *
  * @param learner the id of the learner, which a caller cannot tell from a configured address
  * @param log the learner's log; unknown until the learner has heard an acceptor
@@ -21,7 +21,7 @@ public record HeldLog(int learner, LogId log, Holding holding, List<PrefixHash> 
 
     private static final String HASH = "hash ";
 
-    /** The log's id is in a header of the answer. */
+    /** The log's id is in a header of the response. */
     List<String> toLines() {
         List<String> lines = new ArrayList<>(HoldingLines.of(holding));
         lines.addFirst(Integer.toString(learner));

@@ -47,7 +47,7 @@ public record LeaseCall(PeerCalls peers) {
                             in.readInt(), new Ids(in.readLong(), in.readLong())), in.readLong()));
                 }
                 if (in.read() >= 0) {
-                    throw new IOException("its answer to " + PATH + " is too long");
+                    throw new IOException("its response to " + PATH + " is too long");
                 }
                 return receipts;
             }

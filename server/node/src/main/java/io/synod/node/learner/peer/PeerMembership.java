@@ -7,7 +7,7 @@ import java.net.HttpURLConnection;
 import java.util.function.Supplier;
 
 /**
- * Adds a learner's membership to its answers, and checks a peer's membership before the learner takes that peer's log
+ * Adds a learner's membership to its responses, and checks a peer's membership before the learner takes that peer's log
  * (rules M3 and M17). Thread-safe.
  *
  * @param memberships supplies the memberships that this learner knows; any thread may call it
@@ -15,9 +15,9 @@ import java.util.function.Supplier;
  */
 public record PeerMembership(Supplier<Memberships> memberships, Levels levels) {
 
-    /** This header of an answer holds the number of the newest membership that the answering learner knows. */
+    /** This header of a response holds the number of the newest membership that the answering learner knows. */
     static final String NUMBER = "Synod-Membership";
-    /** This header of an answer holds the protocol level of the newest membership. */
+    /** This header of a response holds the protocol level of the newest membership. */
     static final String LEVEL = "Synod-Level";
 
     /** Returns the number of the newest membership that this learner knows. */

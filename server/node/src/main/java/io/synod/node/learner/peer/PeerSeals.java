@@ -16,8 +16,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals a learner's answers and opens its peers' answers, if the cluster has a key. A learner trusts those answers, and
- * plain HTTP does not prove who sent them. Without a key, bodies pass unchanged. Thread-safe.
+ * Seals a learner's responses and opens its peers' responses, if the cluster has a key. A learner trusts those
+ * responses, and plain HTTP does not prove who sent them. Without a key, bodies pass unchanged. Thread-safe.
  *
  * @param keys the keys in use; null for none
  * @param random a generator that nobody can predict and that any thread may use
@@ -26,7 +26,7 @@ public record PeerSeals(Supplier<@Nullable KeyRing> keys, long clusterId, Random
 
     /** This header of a request holds the asking side's random salt, in hexadecimal digits. */
     static final String ASKED = "Synod-Asked";
-    /** This header of an answer holds the key's number, a blank, and the answering side's random salt. */
+    /** This header of a response holds the key's number, a blank, and the answering side's random salt. */
     static final String SEALED = "Synod-Sealed";
 
     private static final List<String> SAID_OUTSIDE = List.of(PeerServer.LOG_ID, PeerMembership.NUMBER,
@@ -52,7 +52,7 @@ public record PeerSeals(Supplier<@Nullable KeyRing> keys, long clusterId, Random
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** Writes the body of an answer whose other headers are set. */
+    /** Writes the body of a response whose other headers are set. */
     void answer(PeerExchange exchange, Body body) throws IOException {
         exchange.setHeader("Content-Type", "application/octet-stream");
         try (OutputStream out = seal(exchange)) {
@@ -84,7 +84,7 @@ public record PeerSeals(Supplier<@Nullable KeyRing> keys, long clusterId, Random
     }
 
     /**
-     * Returns the opened body of an answer.
+     * Returns the opened body of a response.
      *
      * @param asked the salt of the request; null if there was no key
      * @throws PeerSource.RefusedException if the body is not sealed with a key that this learner has

@@ -1,6 +1,5 @@
 package io.synod.node.learner.peer;
 
-import io.synod.answer.ProblemType;
 import io.synod.checkpoint.Checkpoint;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
@@ -23,6 +22,7 @@ import io.synod.node.problem.ProblemException;
 import io.synod.protocol.Bytes;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.entry.ObjectLayout;
+import io.synod.response.ProblemType;
 import io.synod.retention.Holding;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -47,8 +47,9 @@ import org.jspecify.annotations.Nullable;
  * {@code GET /peer/stored} says how much of the log is on the disk. {@code GET /peer/erasures?after=&through=} gives a
  * part of the record of erasures. {@code GET /peer/tail?name=&after=} gives a {@link PeerTail}.
  *
- * <p>Each answer names the log and the membership ({@link PeerMembership}). If the cluster has a key, bodies are sealed
- * ({@link PeerSeals}). A refused call throws {@link ProblemException} before it begins its answer. Thread-safe.
+ * <p>Each response names the log and the membership ({@link PeerMembership}). If the cluster has a key, bodies are
+ * sealed ({@link PeerSeals}). A refused call throws {@link ProblemException} before it begins its response.
+ * Thread-safe.
  */
 public final class PeerServer {
 
@@ -188,7 +189,7 @@ public final class PeerServer {
 
     /**
      * Writes the instance up to which the log is whole on the disk; nothing if this learner has no disk. Many erasures
-     * may ask at once, so the answer does not count as a transfer.
+     * may ask at once, so the response does not count as a transfer.
      */
     public void stored(Holding own, PeerExchange exchange) throws IOException {
         writeLines(own.hasDisk() ? Stream.of(Long.toString(own.wholeThrough())) : Stream.empty(), exchange);

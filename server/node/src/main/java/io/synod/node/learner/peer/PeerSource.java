@@ -57,7 +57,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
     private static final String SNAPSHOT_CALL = "/peer/snapshot?instance=";
     private static final String CHECKPOINT_CALL = "/peer/checkpoint?instance=";
     private static final int CONNECT_MILLIS_MAX = 3_000;
-    /** The longest time for which a peer may be silent, also in the middle of an answer. */
+    /** The longest time for which a peer may be silent, also in the middle of a response. */
     private static final int SILENT_MILLIS_MAX = 10_000;
     private static final int SNAPSHOT_TRIES = 5;
     private static final Duration RETRY = Duration.ofMillis(500);
@@ -65,7 +65,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
     private static final int DECIMAL = 10;
 
     /**
-     * The peer does not know this learner's token, the token allows too little, or the peer's answer is not sealed as
+     * The peer does not know this learner's token, the token allows too little, or the peer's response is not sealed as
      * required or is of a protocol level that this build does not speak.
      */
     static final class RefusedException extends IOException {
@@ -74,7 +74,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
         }
     }
 
-    /** An answer whose headers have arrived. Reading a sealed body also authenticates the headers. */
+    /** A response whose headers have arrived. Reading a sealed body also authenticates the headers. */
     private record Answer(PeerCalls peers, HttpURLConnection response, String path, byte @Nullable [] asked)
             implements AutoCloseable {
 
@@ -201,7 +201,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
             requireLog(log, logId(answer.response));
             return Long.parseLong(lines.getFirst());
         } catch (NumberFormatException e) {
-            throw new IOException("its answer names no instance: " + e.getMessage(), e);
+            throw new IOException("its response names no instance: " + e.getMessage(), e);
         }
     }
 
@@ -242,7 +242,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
      * Fetches the end of a range as the peer has stored it; no instances if the peer lacks the last one. Every
      * instance that comes from a peer comes through this call.
      *
-     * @throws IOException also if the peer has another log, or the answer was changed on its way
+     * @throws IOException also if the peer has another log, or the response was changed on its way
      */
     public LogPart fetch(LogId log, InstanceRanges.Range range, long bytesMax) throws IOException {
         try {
@@ -256,7 +256,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
     }
 
     /**
-     * Returns the values of an object after a checkpoint, as far as the peer gathers them for one answer.
+     * Returns the values of an object after a checkpoint, as far as the peer gathers them for one response.
      *
      * @throws IOException also if the peer has another log, or not the instance after the checkpoint
      */
@@ -270,7 +270,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
             requireLog(log, logId(answer.response));
             byte[] bytes = body.readAllBytes();
             if (Bytes.wrap(bytes).checksum() != number(answer.response, PeerServer.CHECKSUM, HEX)) {
-                throw new IOException("the answer to " + path + " does not match its checksum");
+                throw new IOException("the response to " + path + " does not match its checksum");
             }
             return bytes;
         }
@@ -285,13 +285,13 @@ public record PeerSource(URI peer, PeerCalls peers) {
         try (InputStream body = answer.body()) {
             byte[] lines = body.readAllBytes();
             if (lines.length != number(answer.response, PeerServer.LENGTH, DECIMAL)) {
-                throw new EOFException("the answer to " + answer.path + " was cut off");
+                throw new EOFException("the response to " + answer.path + " was cut off");
             }
             return new String(lines, StandardCharsets.US_ASCII).lines().toList();
         }
     }
 
-    /** Throws unless a peer's answer is of this learner's log. */
+    /** Throws unless a peer's response is of this learner's log. */
     static void requireLog(LogId own, LogId theirs) throws IOException {
         if (!own.equals(theirs)) {
             throw new IOException("it has another log, " + theirs);
@@ -379,7 +379,7 @@ public record PeerSource(URI peer, PeerCalls peers) {
         return new LearnerSnapshot(number(response, PeerServer.INSTANCE, DECIMAL), logId(response), bytes);
     }
 
-    /** Uses HttpURLConnection because, unlike the JDK's newer client, it times out in the middle of an answer. */
+    /** Uses HttpURLConnection because, unlike the JDK's newer client, it times out in the middle of a response. */
     private Answer get(String path) throws IOException {
         HttpURLConnection connection = peers.http().open(peer.resolve(path));
         connection.setConnectTimeout(CONNECT_MILLIS_MAX);

@@ -19,7 +19,7 @@ import java.util.List;
  */
 record PeerTail(long last, ObjectTails.Tail tail) {
 
-    /** The caller hears nothing while the log is read, so one answer covers only so much of the log. */
+    /** The caller hears nothing while the log is read, so one response covers only so much of the log. */
     private static final int INSTANCES_MAX = 50_000;
     private static final long READ_BYTES_MAX = 64L << 20;
     private static final long GATHERED_BYTES_MAX = 4L << 20;

@@ -71,7 +71,8 @@ public record StoreInspection(KeptRetention.Storage storage, CheckpointStore che
         }
         repairer.await(() -> !isRepairing(), REPAIR_MAX);
         if (!holdings.census().returning().isEmpty()) {
-            throw ProblemException.unavailable("this learner is still filling its store from a remnant");
+            throw ProblemException
+                    .unavailable("this learner is still taking instances back from files that it had set aside");
         }
         InstanceRanges holes =
                 store.damage() == null ? InstanceRanges.NONE : maintenance.call(store.repair()::rewriteDamagedFiles);

@@ -1,6 +1,5 @@
 package io.synod.node.learner.storage;
 
-import io.synod.answer.StagedLevel;
 import io.synod.backup.BackupLayout;
 import io.synod.checkpoint.CheckpointFiles;
 import io.synod.file.StoreFiles;
@@ -17,6 +16,7 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.StorageId;
 import io.synod.protocol.entry.RewrittenBatch;
 import io.synod.protocol.membership.Continuation;
+import io.synod.response.StagedLevel;
 import io.synod.storage.StoreDirectory;
 import io.synod.storage.StoreIdentity;
 import io.synod.storage.StoreUnusableException;

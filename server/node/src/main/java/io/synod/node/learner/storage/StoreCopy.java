@@ -1,11 +1,11 @@
 package io.synod.node.learner.storage;
 
-import io.synod.answer.ProblemType;
 import io.synod.backup.BackupLayout;
 import io.synod.backup.FileSum;
 import io.synod.cluster.property.PaxosProperties;
 import io.synod.file.StoreFiles;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import io.synod.storage.StoreDirectory;
 import java.io.IOException;
 import java.io.InputStream;

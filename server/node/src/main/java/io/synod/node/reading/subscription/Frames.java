@@ -1,7 +1,5 @@
 package io.synod.node.reading.subscription;
 
-import io.synod.answer.DeliveredValue;
-import io.synod.answer.OmitsNull;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.reading.BinaryBatch;
 import io.synod.node.reading.ValueMaker;
@@ -11,6 +9,8 @@ import io.synod.protocol.LogId;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.SessionId;
 import io.synod.protocol.stream.LabeledValue;
+import io.synod.response.DeliveredValue;
+import io.synod.response.OmitsNull;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -2,7 +2,6 @@ package io.synod.node.reading.subscription;
 
 import static io.synod.cluster.property.PaxosProperties.SUBSCRIBER_SILENCE_MAX;
 
-import io.synod.answer.ProblemType;
 import io.synod.cluster.property.ConfigurationException;
 import io.synod.cluster.property.PropertyValues;
 import io.synod.node.learner.log.DeliveredLog;
@@ -14,6 +13,7 @@ import io.synod.node.reading.ReaderBudget;
 import io.synod.node.sharing.Resource;
 import io.synod.node.sharing.Sharing;
 import io.synod.read.ReadRequest;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

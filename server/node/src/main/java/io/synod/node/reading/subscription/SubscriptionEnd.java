@@ -1,9 +1,9 @@
 package io.synod.node.reading.subscription;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.access.TokenWatch;
 import io.synod.node.learner.log.PositionGoneException;
 import io.synod.node.problem.ProblemException;
+import io.synod.response.ProblemType;
 import java.util.Locale;
 
 /**

@@ -2,14 +2,14 @@ package io.synod.node.learner.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.answer.ConsumerFailure;
-import io.synod.answer.ConsumerOwnership;
 import io.synod.node.learner.log.DeliveredLog;
 import io.synod.node.learner.log.Deliveries;
 import io.synod.node.learner.log.Logs;
 import io.synod.node.learner.peer.FailureMessage;
 import io.synod.protocol.LogPosition;
 import io.synod.protocol.stream.ConsumerFault;
+import io.synod.response.ConsumerFailure;
+import io.synod.response.ConsumerOwnership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -10,7 +10,6 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import io.synod.answer.ProblemType;
 import io.synod.node.learner.index.KeyIndex;
 import io.synod.node.learner.log.ClusterLog;
 import io.synod.node.learner.log.DeliveredLog;
@@ -19,6 +18,7 @@ import io.synod.protocol.Digest;
 import io.synod.protocol.SessionLimits;
 import io.synod.protocol.stream.KeyFindings;
 import io.synod.protocol.stream.KeyOriginal;
+import io.synod.response.ProblemType;
 import io.synod.runtime.thread.Scheduler;
 import java.util.List;
 import java.util.Map;

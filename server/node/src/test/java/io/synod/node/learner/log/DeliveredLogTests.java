@@ -10,7 +10,6 @@ import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import io.synod.answer.ProblemType;
 import io.synod.learner.output.Delivered;
 import io.synod.learner.output.LearnerSnapshot;
 import io.synod.learner.output.ValueRun;
@@ -29,6 +28,7 @@ import io.synod.protocol.entry.LogEntry;
 import io.synod.protocol.membership.Continuation;
 import io.synod.protocol.stream.Labels;
 import io.synod.protocol.stream.StreamFilter;
+import io.synod.response.ProblemType;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

@@ -11,7 +11,6 @@ import static org.mockito.Mockito.mockStatic;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import io.synod.answer.BackupManifest;
 import io.synod.backup.FileSum;
 import io.synod.node.learner.call.Backups;
 import io.synod.node.learner.checkpoint.CheckpointStore;
@@ -22,6 +21,7 @@ import io.synod.node.learner.repair.StoreInspection;
 import io.synod.node.learner.segment.LogCopy;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.membership.Continuation;
+import io.synod.response.BackupManifest;
 import io.synod.runtime.thread.Scheduler;
 import io.synod.storage.StoreDirectory;
 import java.io.IOException;

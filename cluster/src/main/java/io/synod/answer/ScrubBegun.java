@@ -1,5 +1,0 @@
-package io.synod.answer;
-
-/** The answer to {@code POST /actuator/scrub}. */
-public record ScrubBegun(
-        @JsonDoc("The pass has ended when history.scrub.passes of GET /actuator/paxos reaches this") long pass) {}

@@ -1,5 +1,0 @@
-/** What all doors share: their users, the values that those users write, and the counts of their calls. */
-@NullMarked
-package io.synod.torture.door.user;
-
-import org.jspecify.annotations.NullMarked;
