@@ -43,7 +43,7 @@ final class EventType {
                 throw new IllegalArgumentException(RULE + ", but more follows the object");
             }
         } catch (JacksonException e) {
-            throw new IllegalArgumentException(RULE + ", but " + ValueLine.faultOf(e), e);
+            throw new IllegalArgumentException(RULE + ", but " + ValueLine.faultOf(json, e), e);
         }
         return hasType ? value
                 : Bytes.ofUtf8("{\"type\":" + StringNode.valueOf(type) + (isEmpty ? "" : ",")

@@ -29,6 +29,8 @@ final class ValueLine {
     static final JsonFactory JSON = JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build()).build();
 
+    private static final JsonFactory WITH_DUPLICATES =
+            JSON.rebuild().disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
     private static final List<String> MEMBERS =
             List.of("value", "type", "encoding", "streams", "headers", "time", "more");
     /** PostgreSQL and the command {@code base64} break their output into lines. */
@@ -61,8 +63,9 @@ final class ValueLine {
         }
     }
 
+    /** Returns whether a text has the syntax of one JSON value, even if an object repeats a name. */
     static boolean isJson(String text) {
-        try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), text)) {
+        try (JsonParser parser = WITH_DUPLICATES.createParser(ObjectReadContext.empty(), text)) {
             return parser.nextToken() != null && parser.skipChildren().nextToken() == null;
         } catch (JacksonException _) {
             return false;
@@ -84,18 +87,19 @@ final class ValueLine {
         } catch (UnexpectedEndOfInputException e) {
             throw new IllegalArgumentException("its JSON is cut off; each object must be whole on one line", e);
         } catch (JacksonException e) {
-            throw new IllegalArgumentException("it " + faultOf(e), e);
+            throw new IllegalArgumentException("it " + faultOf(text.utf8(), e), e);
         }
         return line;
     }
 
     /** Returns what is wrong with JSON, without Jackson's message, which names Jackson's classes and settings. */
-    static String faultOf(JacksonException refusal) {
+    static String faultOf(String json, JacksonException refusal) {
         if (refusal instanceof StreamConstraintsException) {
             return "is nested too deeply, or has too long a name or number";
         }
         TokenStreamLocation at = refusal.getLocation();
-        return "is not valid JSON, or repeats a name" + (at == null ? "" : ", near column " + at.getColumnNr());
+        return (isJson(json) ? "repeats the name of a member" : "is not valid JSON")
+                + (at == null ? "" : " near column " + at.getColumnNr());
     }
 
     private void readMember(String name, JsonParser parser, Bytes text) {

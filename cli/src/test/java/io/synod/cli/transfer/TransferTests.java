@@ -149,8 +149,8 @@ class TransferTests {
             {"value":"a"                                | cut off
             {"value":"a"}{"value":"b"}                  | a line of its own
             [{"value":"a"}]                             | array
-            {"value":"a","value":"b"}                   | repeats a name, near column 2
-            {"value":NaN}                               | it is not valid JSON, or repeats a name, near column 1
+            {"value":"a","value":"b"}                   | it repeats the name of a member near column 21
+            {"value":NaN}                               | it is not valid JSON near column 13
             {"value":"a","stream":"s"}                  | did you mean "streams"
             {"value":null}                              | missing or null
             {"value":"a","streams":["s*"]}              | ends in *

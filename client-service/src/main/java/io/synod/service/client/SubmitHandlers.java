@@ -201,7 +201,8 @@ final class SubmitHandlers {
         }
         return new ProblemException(HttpURLConnection.HTTP_ENTITY_TOO_LARGE, ProblemType.TOO_LARGE,
                 "The body has " + size + "; it must have at most " + AppendRequest.jsonBytesMax(valueBytesMax)
-                        + " bytes (twice paxos.limits.value-bytes-max, and 64 KiB). Send values as base64.");
+                        + " bytes (twice paxos.limits.value-bytes-max, and 64 KiB). If escapes make the values that"
+                        + " long, send them as base64.");
     }
 
     private ProblemException tooLarge(String size) {
