@@ -101,7 +101,9 @@ void describe('tokens', { concurrency: true }, () => {
           for await (const { value } of log.stream('in').follow()) seen.push(value);
         }),
       ]);
-      await log.append(1, { streams: ['in'] });
+      // The short timeout is meant for the outage. A busy machine may miss it while all these readers connect.
+      const first = () => log.append(1, { streams: ['in'], key: 'first' });
+      await first().catch(first).catch(first);
       await until(() => seen.length === 10);
       [supply, asked] = [inOutage, 0];
       [a, b].forEach((host) => host.replaceToken(next));
