@@ -328,11 +328,12 @@ class CopyRunnerTests {
         first.send(1, layout.write(OTHER, new Notice.Define(copy.schema())));
         first.send(2, layout.write(OTHER, new Notice.Check(false, false)));
         first.send(3, layout.write(OTHER, new Notice.Report(2, 4_711L, 0, null)));
-        differs.join();
-        first.send(4, null);
+        first.send(4, layout.write(OTHER + 1, new Notice.Report(2, 4_711L, 0, null)));
+        assertThat(differs).succeedsWithin(Duration.ofSeconds(10));
+        first.send(5, null);
         Feed second = feeds.take();
         second.send(1, layout.write(OTHER, new Notice.Define(copy.schema())));
-        second.send(4, null);
+        second.send(5, null);
 
         // Only a tick lets a call pass, and the next tick follows the effects that were held up.
         CompletableFuture<Void> passed = new CompletableFuture<>();

@@ -4,7 +4,6 @@ import io.synod.internal.replicate.notice.Notice;
 import io.synod.internal.state.format.Fingerprint;
 import io.synod.role.Deterministic;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares this copy's digests with those of the other copies, and says while this copy may differ. Of two digests, the
  * one that more copies have is right. If as many have each, the one after fewer exceptions is right, because what goes
- * wrong in one process usually throws there. Of a large state only some copies report a hash. If those hashes differ,
+ * wrong in one process usually throws there. Such a tie first waits for further reports, because a copy that has never
+ * written to the log is not known. Of a large state only some copies report a hash. If those hashes differ,
  * no majority is known, and the check is disputed.
  */
 @Deterministic
@@ -40,6 +40,7 @@ final class DigestAgreement {
         final Map<Long, Notice.Report> reports = new TreeMap<>();
         final Set<Long> awaited = new TreeSet<>();
         boolean isReported;
+        boolean hasTied;
         long untilNanos;
         boolean isOpen = true;
     }
@@ -197,14 +198,21 @@ final class DigestAgreement {
             if (!check.isOpen) {
                 continue;
             }
-            if (!check.awaited.isEmpty() && (!check.isReported || nowNanos - check.untilNanos < 0)) {
+            boolean withState = check.reports.values().stream()
+                    .allMatch(report -> report.hash() == null || report.stateHash() != null);
+            List<Party> parties = partiesOf(check, withState);
+            boolean isTied = parties.size() > 1 && parties.getFirst().copies == parties.get(1).copies;
+            if (isTied && !check.hasTied) {
+                check.hasTied = true;
+                check.untilNanos = nowNanos + REPORTS_NANOS;
+            }
+            if ((isTied || !check.awaited.isEmpty()) && (!check.isReported || nowNanos - check.untilNanos < 0)) {
                 break;
             }
             check.isOpen = false;
             List.copyOf(check.awaited).forEach(this::left);
-            boolean withState = check.reports.values().stream()
-                    .allMatch(report -> report.hash() == null || report.stateHash() != null);
-            if (isWrong(check, withState)) {
+            Long own = digestOf(Objects.requireNonNull(check.reports.get(self)), withState);
+            if (own != null && parties.getFirst().hash != own) {
                 return new Verdict(right, entry.getKey(), 0);
             }
             if (!withState && isDisputed(check)) {
@@ -230,7 +238,8 @@ final class DigestAgreement {
         return hash == null || ofState == null || !withState ? hash : Long.valueOf(Fingerprint.next(hash, ofState));
     }
 
-    private boolean isWrong(Check check, boolean withState) {
+    /** Returns the parties of a check, the one that is right first. */
+    private static List<Party> partiesOf(Check check, boolean withState) {
         Map<Long, Party> parties = new TreeMap<>();
         check.reports.forEach((caller, report) -> {
             Long hash = digestOf(report, withState);
@@ -241,8 +250,7 @@ final class DigestAgreement {
                                 Math.min(one.firstCaller, other.firstCaller)));
             }
         });
-        Long own = digestOf(Objects.requireNonNull(check.reports.get(self)), withState);
-        return own != null && Collections.min(parties.values(), RIGHT_FIRST).hash != own;
+        return parties.values().stream().sorted(RIGHT_FIRST).toList();
     }
 
     /** Forgets all checks and doubts, because the copy stops or loads another state. */

@@ -6,6 +6,8 @@ import io.synod.internal.replicate.notice.Notice;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DigestAgreementTests {
 
@@ -25,7 +27,8 @@ class DigestAgreementTests {
             assertThat(agreement.judge(0).wrongAt()).as("before all have reported").isZero();
             agreement.onReport(10 + other, others[other]);
         }
-        return agreement.judge(0).wrongAt() == 7;
+        agreement.reported(7, 0);
+        return agreement.judge(0).wrongAt() == 7 || agreement.judge(LATE).wrongAt() == 7;
     }
 
     @Test
@@ -63,12 +66,42 @@ class DigestAgreementTests {
     @Test
     void aLateReportStillCounts() {
         var _ = agreement.begin(new Notice.Report(7, 1L, 1, null));
+        agreement.reported(7, 0);
         assertThat(agreement.judge(0)).isEqualTo(RIGHT);
 
         agreement.onReport(10, new Notice.Report(7, 2L, 0, null));
 
         assertThat(agreement.doubted()).isEqualTo(7);
-        assertThat(agreement.judge(LATE)).isEqualTo(WRONG);
+        assertThat(agreement.judge(LATE)).isEqualTo(NOTHING);
+        assertThat(agreement.judge(2 * LATE)).isEqualTo(WRONG);
+    }
+
+    /** The other copy of the tie has the lower id, and at most as many exceptions. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1})
+    void aTieWaitsForACopyThatHasNeverWritten(long throwCount) {
+        agreement.heardOf(1);
+        var _ = agreement.begin(new Notice.Report(7, 1L, throwCount, null));
+        agreement.reported(7, 0);
+        agreement.onReport(1, new Notice.Report(7, 2L, 0, null));
+        assertThat(agreement.judge(0)).isEqualTo(NOTHING);
+
+        agreement.onReport(10, new Notice.Report(7, 1L, throwCount, null));
+
+        assertThat(agreement.judge(1)).isEqualTo(RIGHT);
+    }
+
+    @Test
+    void aCopyThatWouldWinATieGivesNoAnswerUntilTheOthersHadTheirTime() {
+        var _ = agreement.begin(new Notice.Report(7, 1L, 0, null));
+        agreement.reported(7, 0);
+        agreement.onReport(10, new Notice.Report(7, 2L, 0, null));
+        assertThat(agreement.judge(0)).isEqualTo(NOTHING);
+        assertThat(agreement.doubted()).isEqualTo(7);
+
+        agreement.onReport(11, new Notice.Report(7, 2L, 0, null));
+
+        assertThat(agreement.judge(1)).isEqualTo(WRONG);
     }
 
     @Test
@@ -81,6 +114,7 @@ class DigestAgreementTests {
         assertThat(agreement.judge(11 * LATE - 1)).isEqualTo(NOTHING);
 
         agreement.onReport(10, new Notice.Report(7, 2L, 0, null));
+        agreement.onReport(11, new Notice.Report(7, 2L, 0, null));
         assertThat(agreement.judge(11 * LATE - 1)).isEqualTo(WRONG);
     }
 
