@@ -64,12 +64,19 @@ public class NodeConfiguration {
 
     @Bean
     MessageChannel paxosInboundChannel() {
-        return new DirectChannel();
+        return unloggedChannel();
     }
 
     @Bean
     MessageChannel paxosOutboundChannel() {
-        return new DirectChannel();
+        return unloggedChannel();
+    }
+
+    /** A channel that may log would ask the logger's filters for each batch. */
+    private static MessageChannel unloggedChannel() {
+        DirectChannel channel = new DirectChannel();
+        channel.setLoggingEnabled(false);
+        return channel;
     }
 
     @Bean
