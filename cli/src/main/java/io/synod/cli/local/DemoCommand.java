@@ -34,7 +34,7 @@ public final class DemoCommand extends Subcommand {
     private int loadSeconds;
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "120",
-            description = "how long to wait until the cluster is ready (default: 120)")
+            description = "how long to wait until each process is ready (default: 120)")
     private long timeoutSeconds;
 
     @Override

@@ -57,7 +57,7 @@ public final class StartCommand extends Subcommand {
     private int count;
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
-            description = "how long to wait until all processes are ready (default: 60)")
+            description = "how long to wait until each process is ready (default: 60)")
     private long timeoutSeconds;
 
     @Override

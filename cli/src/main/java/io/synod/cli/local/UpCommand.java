@@ -62,7 +62,7 @@ public final class UpCommand extends Subcommand {
     private final RetentionOption retention = new RetentionOption();
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "60",
-            description = "how long to wait until all processes are ready (default: 60)")
+            description = "how long to wait until each process is ready (default: 60)")
     private long timeoutSeconds;
 
     @Override

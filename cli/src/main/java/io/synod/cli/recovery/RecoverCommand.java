@@ -205,7 +205,7 @@ public final class RecoverCommand extends Subcommand {
         moveAway(directory, plan, continuation, progress);
         ClusterPlan next = plan.continuing(plan.name(), continuation, surviving.level());
         directory.write(next);
-        StartUp.prepare(directory, next, progress, START_SECONDS_MAX).startAllWithLimitPerService();
+        StartUp.prepare(directory, next, progress, START_SECONDS_MAX).startAll();
         UpCommand.print(directory, next, out());
         return continuation;
     }

@@ -123,8 +123,7 @@ public final class RestoreCommand extends Subcommand {
             }
             target.protect(protection.choose(target), progress::line);
             restoration.place(plan);
-            StartUp.prepare(target, plan, retention, progress, RecoverCommand.START_SECONDS_MAX)
-                    .startAllWithLimitPerService();
+            StartUp.prepare(target, plan, retention, progress, RecoverCommand.START_SECONDS_MAX).startAll();
             restoration.succeed();
             UpCommand.print(target, plan, out());
             if (target.namedFile(ServiceCalls.TOKEN_FILE, ClusterFile.TOKEN_FILE) == null) {

@@ -48,11 +48,12 @@ public final class StartUp {
     private final ConversionWatch conversions = new ConversionWatch();
     private final Object starting = new Object();
     private volatile boolean interrupted;
-    /** Whether the time limit begins anew with each service that becomes ready. */
-    private boolean isLimitPerService;
     private long limitBeganNanos = beganNanos;
 
-    /** @param secondsMax how long to wait until all is ready; it begins anew while a store is being converted */
+    /**
+     * @param secondsMax how long to wait for the next service to be ready, and after the last one for a leader; the
+     *     time begins anew while a store is being converted
+     */
     public StartUp(DataDirectory data, ClusterPlan plan, LocalCluster cluster, Progress progress, long secondsMax) {
         this.data = data;
         this.plan = plan;
@@ -79,12 +80,6 @@ public final class StartUp {
     /** Starts all services of the cluster, and waits until the cluster takes values. */
     public void startAll() {
         start(plan.services(), this::awaitValues);
-    }
-
-    /** As {@link #startAll}, but the time limit applies to each wait for the next service, and then for a leader. */
-    public void startAllWithLimitPerService() {
-        isLimitPerService = true;
-        startAll();
     }
 
     /** Starts some services of the cluster, and waits until each is ready. */
@@ -141,7 +136,7 @@ public final class StartUp {
                 requireAlive(service);
                 if (http.hasStarted(plan.httpPort(service))) {
                     queue.ready(service);
-                    limitBeganNanos = isLimitPerService ? System.nanoTime() : limitBeganNanos;
+                    limitBeganNanos = System.nanoTime();
                     progress.line("%6.1f s  %s is ready".formatted(seconds(), service));
                 } else {
                     requireNotFailed(service);
