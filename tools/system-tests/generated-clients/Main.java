@@ -35,7 +35,7 @@ public final class Main {
         long instance = place.getInstance();
         print("position", synod.readPosition(null).getInstance() >= instance);
         Page page = synod.readValues(null, List.of(STREAM), null, null, null, null, null, null, null, null, null,
-                null);
+                null, null);
         for (Value value : page.getValues()) {
             print("read", value.getValue().equals("Zoë"), value.getHeaders().get("type"),
                     value.getInstance() == instance, value.getTime() != null);
@@ -51,7 +51,7 @@ public final class Main {
         synod.append(move, null, null);
         Conflict moved = problemOf(() -> synod.append(move, null, null)).getConflicts().getFirst();
         print("conflict", moved.getConsumer(), moved.getActual().equals(page.getNext()));
-        print("consumer", synod.listConsumers().getConsumers().getFirst().getName());
+        print("consumer", synod.listConsumers(null).getConsumers().getFirst().getName());
 
         synod.storeCheckpoint(instance, "a state", "java", null, null, null, null);
         print("checkpoint", Files.readString(synod.fetchLatestCheckpoint("java", null, null, null).toPath()));
