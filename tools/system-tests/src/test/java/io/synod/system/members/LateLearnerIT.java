@@ -52,6 +52,7 @@ class LateLearnerIT {
                 feed.write(1_000);
                 return first(cluster, "learner-0") > 1 && first(cluster, "learner-1") > 1 && trimPoint(cluster) > 1_000;
             }, () -> cluster.role("learner-0", "learner"));
+            feed.writeUntilDelivered(cluster, "learner-0", feed.lines());
             long checkpoint = cluster.delivered("learner-0");
             Http.Answer stored = cluster.put("learner-0", "/api/checkpoints/" + checkpoint, STATE);
             assertThat(stored.status()).as(stored.text()).isEqualTo(201);
@@ -60,8 +61,10 @@ class LateLearnerIT {
 
             cluster.synod().run("start", "learner", "3").requireOk();
             long begun = cluster.delivered("learner-0");
+            // Retention does not wait for a checkpoint, so the values after the checkpoint must stay within the limit.
+            int linesMax = feed.lines() + 3_000;
             Await.until("learner-2 is where the others are, while values come", SOON, () -> {
-                feed.write(500);
+                feed.write(Math.min(20, linesMax - feed.lines()));
                 return cluster.delivered("learner-2") >= begun;
             }, () -> cluster.role("learner-2", "learner"));
             feed.end().requireOk();

@@ -309,7 +309,11 @@ public final class ProcessCluster implements AutoCloseable {
         List<String> lines = new ArrayList<>();
         String from = String.valueOf(first);
         while (true) {
-            JsonNode page = get(service, "/api/values?linearizable=false&limit=10000&from=" + from).json();
+            Http.Answer response = get(service, "/api/values?linearizable=false&limit=10000&from=" + from);
+            if (response.status() == 410) {
+                throw new AssertionError(service + " has dropped a part of the log: " + response.text());
+            }
+            JsonNode page = response.json();
             if (page.path("values").isEmpty()) {
                 return lines;
             }
