@@ -51,8 +51,12 @@ class GoingBackIT {
                 Map.of("SYNOD_DATA", directory.resolve("data").toString(), "SYNOD_JAVA_OPTS", Synod.QUICK_START);
         Synod released = Synod.asShipped(Release.last(getClass()).script(),
                 Files.createDirectory(directory.resolve("old")), environment);
-        try (ProcessCluster cluster = ProcessCluster.up(Synod.asShipped(directory, environment), "--replicas", "1")) {
-            cluster.synod().run("submit", "--stream", "kept", "present").requireOk();
+        Synod present = Synod.asShipped(directory, environment);
+        // This version would form a new log at a level that the release does not speak.
+        try (ProcessCluster _ = ProcessCluster.up(released, "--replicas", "1")) {
+            present.run("restart", "replica-0").requireOk();
+            assertThat(directory.resolve("data/store/replica-0-learner/store/engine")).doesNotExist();
+            present.run("submit", "--stream", "kept", "present").requireOk();
 
             released.run("members", "replace", "replica", "0").requireOk();
 
