@@ -32,7 +32,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Makes the same requests and runs the same commands with the last release and with this version. Each status,
- * media type, header, field and metric that the release has shown must be shown again. More may be shown.
+ * media type, header, field and metric that the release has shown must be shown again, unless the changelog
+ * lists its removal. More may be shown.
  */
 @Tag(Tags.MEMBERS)
 class ReleaseComparisonIT {
@@ -82,6 +83,10 @@ class ReleaseComparisonIT {
             "consumers --format json", "trim 1", "backup copy", "backup --verify copy", "upgrade", "erase seat",
             "no-such-command");
 
+    /** The changelog has an upgrade step for each of these. */
+    private static final List<String> REMOVED = List.of("GET /actuator/paxos: .cluster.olderClients is ARRAY",
+            "GET /actuator/paxos: .log.hasStreams is BOOLEAN");
+
     private static final Pattern METRIC = Pattern.compile("(?m)^(paxos_\\w+)(\\{.*})? ");
     private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
 
@@ -101,7 +106,7 @@ class ReleaseComparisonIT {
         Set<String> after = observe(Synod.root().resolve("synod"), directory.resolve("after"), setting);
 
         assertThat(before).hasSizeGreaterThan(1_000);
-        assertThat(before.stream().filter(fact -> !after.contains(fact))).isEmpty();
+        assertThat(before.stream().filter(fact -> !after.contains(fact))).containsExactlyElementsOf(REMOVED);
     }
 
     private static Set<String> observe(Path script, Path folder, String setting) throws IOException {
