@@ -309,11 +309,8 @@ public final class ProcessCluster implements AutoCloseable {
         List<String> lines = new ArrayList<>();
         String from = String.valueOf(first);
         while (true) {
-            Http.Answer response = get(service, "/api/values?linearizable=false&limit=10000&from=" + from);
-            if (response.status() == 410) {
-                throw new AssertionError(service + " has dropped a part of the log: " + response.text());
-            }
-            JsonNode page = response.json();
+            JsonNode page =
+                    get(service, "/api/values?linearizable=false&limit=10000&from=" + from).requireStatus(200).json();
             if (page.path("values").isEmpty()) {
                 return lines;
             }
