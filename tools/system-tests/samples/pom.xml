@@ -21,6 +21,8 @@
   <properties>
     <java.version>21</java.version>
     <maven.install.skip>true</maven.install.skip>
+    <!-- The samples have no tests, so a build that names a test by -Dtest would fail here. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencies>
