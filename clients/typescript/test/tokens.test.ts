@@ -131,11 +131,11 @@ void describe('tokens', { concurrency: true }, () => {
   test('a withdrawn token leaves the append in flight unknown, and refuses later calls', async (t) => {
     for (const isFixed of [true, false]) {
       const { mock, open, expireInFlight } = await guarded(t);
-      const log = await (isFixed ? open({}, 'secret-1@') : open({ tokens: () => 'secret-1', timeout: 1400 }));
+      const log = await (isFixed ? open({}, 'secret-1@') : open({ tokens: () => 'secret-1' }));
       expireInFlight();
       await assert.rejects(log.append(1), { name: 'UnknownOutcomeError', message: /wrong-token/ });
-      await assert.rejects(log.append(2), AuthError);
-      await assert.rejects(log.consumer('c').forEach(() => undefined), AuthError);
+      const later = [log.append(2), log.consumer('c').forEach(() => undefined)];
+      await Promise.all(later.map((call) => assert.rejects(call, AuthError)));
       assert.deepEqual(mock.values, [1]);
     }
   });
