@@ -54,12 +54,12 @@ class ErrorsIT {
      * its check. ReadsWithoutAQuorumTests provokes those of reads that get no read index. OpenApiIT provokes the rest.
      */
     private static final Set<String> ELSEWHERE = Set.of("PUT /api/checkpoints/{instance} 507", "GET /api/values 500",
-            "POST /api/values 409", "GET /actuator/backup/{path} 404", "GET /actuator/health/{group} 503",
+            "GET /actuator/backup/{path} 404", "GET /actuator/health/{group} 503",
             "GET /api/checkpoints/latest 412", "GET /api/checkpoints/{instance} 412", "GET /api/streams 500",
             "GET /api/streams 503", "GET /api/erasures/latest 503", "GET /api/erasures/{instance} 503",
             "GET /api/erasures 503", "GET /api/erasures/preview 503", "GET /api/consumers 503",
             "POST /api/erasures 404", "POST /api/retention 404", "GET /api/retention 409",
-            "GET /actuator/backup/{path} 409", "POST /api/consumers/delete 409");
+            "GET /actuator/backup/{path} 409");
     /**
      * These need more streams than learners remember, as many WebSockets as a service takes, and a successor that hangs
      * just after it has answered.

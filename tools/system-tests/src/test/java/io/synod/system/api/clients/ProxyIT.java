@@ -156,11 +156,14 @@ class ProxyIT {
     @Test
     void aProxyWithALimitOnBodiesIsNotAskedAgain() throws Exception {
         String large = "x".repeat(10_000);
-        try (Nginx proxy = new Nginx(cluster, certificates, Map.of("body_size 32m", "body_size 4k"));
+        try (Nginx proxy = new Nginx(cluster, certificates, Map.of("body_size 32m", "body_size 100"));
                 var synod = io.synod.Synod.connect(url(proxy, ""))) {
             assertThat(synod.log(Codec.TEXT).append(large, "within-a-socket")).succeedsWithin(SOON);
-            withEachClient(url(proxy, ""),
-                    log -> assertFailsAtOnce("413", () -> log.append(Append.of(large, "large").withKey("posted"))));
+            withEachClient(url(proxy, ""), log -> {
+                // Appends travel on a WebSocket, which has no such limit. An erasure is a POST.
+                log.append(Append.of(large, "large").withKey("within-a-socket-" + log.driver()));
+                assertFailsAtOnce("413", () -> log.erase("s".repeat(100), null));
+            });
         }
     }
 
