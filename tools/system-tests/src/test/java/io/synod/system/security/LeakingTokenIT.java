@@ -213,9 +213,11 @@ class LeakingTokenIT {
                 log.append(Append.of("x".repeat(900_000)).to("games-large")).join();
             }
             leak("consumers", 100, i -> {
-                var made = log.append(Append.<String>empty().moving("games-" + i, null, first));
+                // Closing the client would report each refusal that nobody has handled.
+                var made = log.append(Append.<String>empty().moving("games-" + i, null, first))
+                        .exceptionally(_ -> first);
                 if (i % 100 == 99) {
-                    var _ = made.exceptionally(_ -> first).join();
+                    var _ = made.join();
                 }
             });
             leak("subscriptions", 50, _ -> log.stream("games-small").followAll().poll(Duration.ofMillis(50)));
