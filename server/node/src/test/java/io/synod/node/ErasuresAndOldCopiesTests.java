@@ -85,6 +85,39 @@ class ErasuresAndOldCopiesTests {
     }
 
     @Test
+    void e12AnOldCopyGivesNoErasedValueToALearnerThatWentBackBeforeTheErasure() throws Exception {
+        try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
+            cluster.write("kept", ERASED);
+            cluster.endSegment(0);
+            cluster.nodes.submit(1);
+            cluster.snapshot(0);
+            cluster.endSegment(0);
+            cluster.write("next", ERASED);
+            cluster.settle(0);
+            Path copy = BitFlips.copy(cluster.data(0), directory.resolve("copy"));
+            cluster.start(0);
+            cluster.endSegment(0);
+            cluster.write("lost");
+            cluster.endSegment(0);
+            cluster.erase(ERASED);
+            cluster.trim();
+            cluster.stop(0);
+            // The copy fills the hole before the snapshot and continues the log, but nobody has the last of the three.
+            for (String stream : List.of("kept", "next", "lost")) {
+                assertThat(cluster.filesWith(0, eventOf(stream))).hasSize(1).allSatisfy(Files::delete);
+            }
+            cluster.start(0);
+            cluster.scrub(0);
+
+            until(() -> cluster.healing(0).repairFrom(copy, MINUTE).offered().minus(cluster.holding(0).sound())
+                    .isEmpty());
+
+            stopWithOnlyTheKeptEvent(cluster);
+            assertThat(cluster.filesWith(0, eventOf("next"))).isNotEmpty();
+        }
+    }
+
+    @Test
     void k11AnErasureIsNotConfirmedWhileARemnantHasItsValue() throws Exception {
         try (DamagedCluster cluster = new DamagedCluster(directory, 1)) {
             // This remnant stays, since it has last copies that the gap in the list keeps out of the store.

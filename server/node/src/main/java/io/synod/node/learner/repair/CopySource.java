@@ -8,8 +8,8 @@ import io.synod.node.learner.peer.CatchUpClient;
 import io.synod.node.learner.record.LogPart;
 import io.synod.node.learner.storage.CopyReader;
 import io.synod.node.policy.erasure.ErasureSpan;
+import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.policy.repair.FetchStep;
-import io.synod.protocol.Bytes;
 import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Holding;
 import io.synod.runtime.loop.Loop;
@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a learner what it lacks from a {@link CopyReader}: holes, the beginning of the log, and the instances that it
@@ -39,50 +41,58 @@ final class CopySource {
     private final Loop loop;
     private final CatchUpClient catchUp;
     private final LaterErasures later;
-    private boolean hasHidden;
+    private final BooleanSupplier hasCaughtUp;
+    private @Nullable List<LogEntry.Erasure> hidden;
 
+    /** @param hasCaughtUp says whether the learner has caught up since its start */
     CopySource(CopyReader copy, RangeFetcher fetcher, DeliveredLog log, Loop loop, CatchUpClient catchUp,
-            LaterErasures later) {
+            LaterErasures later, BooleanSupplier hasCaughtUp) {
         this.copy = copy;
         this.fetcher = fetcher;
         this.log = log;
         this.loop = loop;
         this.catchUp = catchUp;
         this.later = later;
+        this.hasCaughtUp = hasCaughtUp;
     }
 
     /** Takes one part, and returns false if the copy has nothing for the learner now. */
     boolean take() throws IOException, InterruptedException {
         Holding before = copy.holding();
         FetchStep step = fetcher.nextFromCopy(before);
+        if (step == null) {
+            return continueLog();
+        }
+        // Until a learner has caught up, it may be behind an erasure that it had confirmed before its start.
+        List<LogEntry.Erasure> ahead = hasCaughtUp.getAsBoolean() ? List.of() : hideLaterErasures();
         // A hole that was found in the copy changes the next step, so that counts as progress too.
-        return step == null ? continueLog()
-                : fetcher.take(step, copy.directory().toString(), copy::read) || !copy.holding().equals(before);
+        return fetcher.take(step, copy.directory().toString(), copy::read, ahead) || !copy.holding().equals(before);
     }
 
     /** As {@link #take}, for a remnant. Its end comes first, since the learner delivers nothing new without it. */
     boolean takeFromRemnant() throws IOException, InterruptedException {
-        hideLaterErasures();
+        var unused = hideLaterErasures();
         return continueLog() || take() || beginAtSnapshot();
     }
 
     private boolean continueLog() throws IOException, InterruptedException {
         CatchUpProgress progress = catchUp.progress();
-        List<Bytes> batches = new ArrayList<>();
+        List<Delivered> part = new ArrayList<>();
         long bytes = 0;
-        while (progress.accepted() && bytes < LogPart.BYTES_MAX && batches.size() < PART_INSTANCES) {
-            Delivered next = copy.read(progress.next() + batches.size());
+        while (progress.accepted() && bytes < LogPart.BYTES_MAX && part.size() < PART_INSTANCES) {
+            Delivered next = copy.read(progress.next() + part.size());
             if (next == null) {
                 break;
             }
-            batches.add(next.batch());
+            part.add(next);
             bytes += next.batch().length();
         }
-        if (!batches.isEmpty()) {
-            hideLaterErasures();
-            catchUp.learn(log.logId(), progress.next(), batches);
+        if (!part.isEmpty()) {
+            Erasures ahead = log.erasures().upTo(0);
+            hideLaterErasures().forEach(ahead::add);
+            catchUp.learn(log.logId(), progress.next(), part.stream().map(ahead::mask).map(Delivered::batch).toList());
         }
-        return !batches.isEmpty();
+        return !part.isEmpty();
     }
 
     /**
@@ -98,16 +108,20 @@ final class CopySource {
         return catchUp.restore(new LearnerSnapshot(snapshot.instance(), log.logId(), snapshot.state()), 1);
     }
 
-    /** The learner carries these erasures out when it reaches them, and no reader may get their values until then. */
-    private void hideLaterErasures() throws IOException {
-        if (!hasHidden) {
+    /**
+     * Returns the erasures that the copy may lack. The learner carries them out when it reaches them, and no reader may
+     * get their values until then.
+     */
+    private List<LogEntry.Erasure> hideLaterErasures() throws IOException {
+        if (hidden == null) {
             List<LogEntry.Erasure> erasures = later.after(copy.erasedThrough());
-            hasHidden = loop.call((now, effects) -> {
+            hidden = loop.call((now, effects) -> {
                 log.erasures().hide(erasures);
                 log.forgetCachedStreams();
-                return true;
+                return erasures;
             }, LOOP_NANOS_MAX);
         }
+        return hidden;
     }
 
     /** Returns the erasures in a copy's instances after one. */

@@ -110,15 +110,15 @@ public final class MissingInstances implements Need {
         }
         for (CopyReader remnant : copies.remnants()) {
             if (remnant.directory().toString().equals(source)) {
-                CopySource giving = remnantSources.computeIfAbsent(remnant,
-                        any -> new CopySource(remnant, fetcher, log, loop, catchUp, this::erasuresInRemnants));
+                CopySource giving = remnantSources.computeIfAbsent(remnant, any -> new CopySource(remnant, fetcher, log,
+                        loop, catchUp, this::erasuresInRemnants, hasCaughtUp));
                 return giving.takeFromRemnant() || dropIfSpent(remnant);
             }
         }
         Holding offered = offers().get(source);
         FetchStep step = offered == null ? null : fetcher.next(offered);
         return step != null && fetcher.take(step, source, source.equals(OWN) ? log::part
-                : (range, bytesMax) -> calls.at(source).fetch(log.logId(), range, bytesMax));
+                : (range, bytesMax) -> calls.at(source).fetch(log.logId(), range, bytesMax), List.of());
     }
 
     /** Returns those of some instances that the learner is meant to keep. */
@@ -162,7 +162,7 @@ public final class MissingInstances implements Need {
         InstanceRanges before = had();
         long endNanos = calls.scheduler().nanoTime() + time.toNanos();
         try (CopyReader copy = opener.open(directory)) {
-            CopySource source = new CopySource(copy, fetcher, log, loop, catchUp, this::erasuresElsewhere);
+            CopySource source = new CopySource(copy, fetcher, log, loop, catchUp, this::erasuresElsewhere, hasCaughtUp);
             boolean hasMore;
             do {
                 hasMore = source.take();

@@ -13,6 +13,7 @@ import io.synod.node.policy.erasure.ErasurePass;
 import io.synod.node.policy.erasure.Erasures;
 import io.synod.node.policy.erasure.WaitedCopies;
 import io.synod.protocol.Bytes;
+import io.synod.protocol.entry.LogEntry;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,15 +46,16 @@ public final class PartEraser {
     /**
      * Returns the instances of a part as they are after all erasures that this learner has delivered.
      *
+     * @param ahead further erasures to apply, which the learner has yet to deliver
      * @throws IOException if some of those erasures are not known
      */
-    List<Delivered> cleaned(LogPart part) throws IOException, InterruptedException {
+    List<Delivered> cleaned(LogPart part, List<LogEntry.Erasure> ahead) throws IOException, InterruptedException {
         // An erasure that is delivered later gets a pass of its own, which follows this job.
-        if (!log.erasures().hasAnyFrom(part.erasedThrough() + 1)) {
+        if (ahead.isEmpty() && !log.erasures().hasAnyFrom(part.erasedThrough() + 1)) {
             return part.instances();
         }
         ErasureWalk.Horizon horizon = walk.horizon();
-        Erasures erasures = since(part, horizon.instance());
+        Erasures erasures = since(part, horizon.instance(), ahead);
         ErasurePass pass = new ErasurePass(erasures, horizon.instance(), horizon.buffered());
         // Only later instances say whether a copy is needed that its own instance does not deliver.
         StreamCopies later = walk.copiesOf(part.instances().stream()
@@ -104,9 +106,10 @@ public final class PartEraser {
     }
 
     /** Returns those erasures of a part's streams that its source has not carried out. */
-    private Erasures since(LogPart part, long horizon) throws IOException {
+    private Erasures since(LogPart part, long horizon, List<LogEntry.Erasure> ahead) throws IOException {
         Set<Bytes> streams = streamsIn(part);
         Erasures erasures = log.erasures().upTo(0);
+        ahead.stream().filter(erasure -> streams.contains(erasure.stream())).forEach(erasures::add);
         for (long after = part.erasedThrough(); after < horizon;) {
             KeptErasures.Page page = record.page(after, SPANS_A_PAGE);
             if (!page.gaps().isEmpty()) {

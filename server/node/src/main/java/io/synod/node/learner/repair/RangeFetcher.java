@@ -11,6 +11,7 @@ import io.synod.node.learner.storage.StoreRepair;
 import io.synod.node.policy.repair.FetchStep;
 import io.synod.protocol.InstanceRanges;
 import io.synod.protocol.InstanceRanges.Range;
+import io.synod.protocol.entry.LogEntry;
 import io.synod.retention.Holding;
 import io.synod.runtime.thread.Scheduler;
 import java.io.IOException;
@@ -78,8 +79,13 @@ public final class RangeFetcher {
                 : Holding.onDisk(copy.first(), gap.last(), copy.holes().union(gap), copy.limits()));
     }
 
-    /** Carries out a step, and returns whether the store has changed. */
-    boolean take(FetchStep step, String name, Source source) throws IOException, InterruptedException {
+    /**
+     * Carries out a step, and returns whether the store has changed.
+     *
+     * @param ahead erasures that the source may lack, and that the learner may not have delivered yet
+     */
+    boolean take(FetchStep step, String name, Source source, List<LogEntry.Erasure> ahead)
+            throws IOException, InterruptedException {
         LogPart part = step.isHole() ? new LogPart(List.of(), 0) : source.read(step.range(), storing.snapshotBytes());
         bytes.addAndGet(part.bytes());
         return maintenance.call(() -> {
@@ -88,7 +94,7 @@ public final class RangeFetcher {
                 index.onGrowing();
             }
             boolean isStored = step.isHole() ? store.prependHole(step.range())
-                    : !part.instances().isEmpty() && insert(erasures.cleaned(part));
+                    : !part.instances().isEmpty() && insert(erasures.cleaned(part, ahead));
             if (isStored) {
                 log.forgetCachedStreams();
                 instances.addAndGet(part.instances().size());

@@ -109,7 +109,7 @@ class RangeFetcherTests {
         when(store.snapshotAtOrBelow(2)).thenReturn(before);
         when(store.snapshotAtOrBelow(4)).thenReturn(erased);
 
-        assertThat(fetcher().take(new FetchStep(new Range(5, 5), false), "a peer", (_, _) -> part)).isTrue();
+        assertThat(fetcher().take(new FetchStep(new Range(5, 5), false), "a peer", (_, _) -> part, List.of())).isTrue();
 
         assertThat(written).containsExactly("snapshot 4 true", "instance 3 true", "fill");
         var _ = verify(log, never()).unmasked(1);
