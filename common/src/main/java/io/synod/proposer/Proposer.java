@@ -403,6 +403,8 @@ public class Proposer implements Role {
     private void onClockReading(int acceptor, ClockReading reading, long nowNanos) {
         if (acceptor >= 0) {
             clock.onReading(acceptor, reading.millis(), present.layout().acceptorIds(), nowNanos);
+        } else {
+            clock.expectReadings(nowNanos);
         }
     }
 

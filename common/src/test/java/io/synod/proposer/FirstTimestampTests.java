@@ -28,15 +28,20 @@ class FirstTimestampTests {
     }
 
     private static ProposerRig leaderInDoubt(ProposerRules rules, int level) {
+        ProposerRig rig = leaderWithoutReadings(rules, level);
+        read(rig, 0, YEAR);
+        read(rig, 1, 0);
+        rig.submit(1, ProposerRig.block(1, 1));
+        pass(rig, 1);
+        return rig;
+    }
+
+    private static ProposerRig leaderWithoutReadings(ProposerRules rules, int level) {
         ProposerSettings settings = ProposerRig.three();
         ProposerRig rig = new ProposerRig(settings, new Proposer(settings, 99, ProposerRig.random(1), rules));
         Membership members = Membership.configured(level, settings.layout(), settings.quorums(), 1);
         rig.proposer.onMemberships(Memberships.configured(ProposerRig.LOG, members), rig.now, new Effects());
         rig.lead();
-        read(rig, 0, YEAR);
-        read(rig, 1, 0);
-        rig.submit(1, ProposerRig.block(1, 1));
-        pass(rig, 1);
         return rig;
     }
 
@@ -73,6 +78,36 @@ class FirstTimestampTests {
         rig.round();
 
         assertThat(timestamps(rig)).containsExactly(trueMillis(rig));
+    }
+
+    @Test
+    void aReadingThatComesBeforeItsAcceptorsBeaconBeginsTheWait() {
+        ProposerRig rig = leaderWithoutReadings(new ProposerRules(), Levels.BOUND);
+        // The acceptor has restarted, and has not yet said of which log it is.
+        rig.say(ProposerRig.three().layout().acceptor(0), 2, new ClockReading(trueMillis(rig) + YEAR));
+        rig.submit(1, ProposerRig.block(1, 1));
+        rig.round();
+        assertThat(timestamps(rig)).isEmpty();
+
+        read(rig, 1, 0);
+        read(rig, 2, 0);
+        rig.round();
+
+        assertThat(timestamps(rig)).containsExactly(trueMillis(rig));
+    }
+
+    @Test
+    void readingsThatNeverCountDelayValuesForOnlyASecond() {
+        ProposerRig rig = leaderWithoutReadings(new ProposerRules(), Levels.BOUND);
+        rig.submit(1, ProposerRig.block(1, 1));
+        for (int i = 0; i < 20; i++) {
+            assertThat(timestamps(rig)).isEmpty();
+            rig.beacons(rig.ballot(), 0);
+            rig.say(ProposerRig.three().layout().acceptor(0), 2, new ClockReading(trueMillis(rig)));
+            rig.pass(50 * MILLI);
+        }
+
+        assertThat(timestamps(rig)).containsExactly(LogEntry.Timestamp.UNKNOWN);
     }
 
     @Test

@@ -81,6 +81,16 @@ public final class LogClock {
         }
     }
 
+    /**
+     * Begins the wait for readings, unless it has begun before. A reading does not count before its acceptor's beacon
+     * has named the log, but it shows that further readings will come.
+     */
+    public void expectReadings(long nowNanos) {
+        if (awaitedUntilNanos == MonotonicTime.NEVER) {
+            awaitedUntilNanos = nowNanos + AWAITED_NANOS;
+        }
+    }
+
     private void follow(Ids members, long nowNanos) {
         long[] heard = new long[members.count()];
         int count = 0;
