@@ -104,6 +104,10 @@ public final class KeyIndex implements AutoCloseable {
             }
             for (Digest key : keys) {
                 KeyTable.Place place = now.find(key);
+                // After a crash the index may have instances that the learner must deliver again.
+                if (place != null && place.instance() > log.last()) {
+                    return false;
+                }
                 if (place != null && (now.uses() - place.uses() > limits.keysMax() / 2
                         || log.last() - place.instance() > limits.expiryInstances() / 2)) {
                     places.put(key, place);

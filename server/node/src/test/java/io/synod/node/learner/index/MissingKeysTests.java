@@ -123,6 +123,22 @@ class MissingKeysTests {
     }
 
     @Test
+    void anOriginalThatTheLearnerMustDeliverAgainIsNotTakenForAbsent() throws InterruptedException {
+        try (KeyIndex index = open()) {
+            assertThat(found(index, TINY)).contains(4L);
+        }
+        // A crash has cost the store its last instances, and the index still has their keys.
+        DeliveredLog shorter = Logs.inMemory(64, Long.MAX_VALUE);
+        shorter.nameLog(whole.logId());
+        for (long instance = 1; instance < 4; instance++) {
+            shorter.append(Objects.requireNonNull(whole.get(instance)));
+        }
+        try (KeyIndex index = open(shorter)) {
+            assertThat(found(index, TINY)).isNull();
+        }
+    }
+
+    @Test
     void onlyAnUnbrokenBeginningWithoutKeysIsPassedOver() throws InterruptedException {
         damaged = 1;
         try (KeyIndex index = open()) {
