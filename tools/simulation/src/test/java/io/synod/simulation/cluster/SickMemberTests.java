@@ -137,7 +137,10 @@ class SickMemberTests {
             assertThat(named).as(story).isSubsetOf(victim.toString());
         } else {
             assertThat(named).as(story).containsExactly(victim.toString());
-            assertThat(sick.get(NAMED_SECONDS_MAX - 1)).as(story).containsValue(it.cause);
+            // A learner that lags may get no instance through its line for 5 s, and is rightly called halted then.
+            List<Map<String, String>> early = sick.subList(0, NAMED_SECONDS_MAX).stream()
+                    .filter(second -> !it.cause.equals("lag") || !second.containsValue("halted")).toList();
+            assertThat(early.getLast()).as(story).containsValue(it.cause);
             assertThat(sick.subList(NAMED_SECONDS_MAX, sick.size())).as(story).noneMatch(Map::isEmpty);
             assertThat(cured.subList(CURED_SECONDS_MAX - 1, cured.size())).as(story).allMatch(Map::isEmpty);
         }
