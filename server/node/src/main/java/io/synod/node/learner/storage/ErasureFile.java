@@ -218,7 +218,7 @@ public record ErasureFile(Path path, LogId log, long shared) {
                 throw new UncheckedIOException(failure);
             }
             logger.warn("Instance {}, which the new log leaves out, cannot be read, so an erasure in it may be"
-                    + " undone: {}", instance, e.toString());
+                    + " undone: {}", instance, e.getMessage());
             return Bytes.EMPTY;
         }
     }
